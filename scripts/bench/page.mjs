@@ -10,7 +10,7 @@ const RUNS = {
 };
 /** Each zooms the timeline, and counts as answered when the timeline has changed. */
 const KEYS = [...'wswswswswsw'];
-/** Somebody looks at a run before asking for its map. The page starts a worker meanwhile. */
+/** Somebody looks at a run before asking for its map. */
 const READING_MS = 5500;
 
 const EXAM_TOPICS =

@@ -1,10 +1,10 @@
 /** An edit is told with each hidden run computed once, and the page tells it as a command does. */
 
 import { range } from 'd3';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
-import * as kernel from '../../src/core/sim/engine/simulation.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
 import { makeRoom } from '../../src/store/follow-edit.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
@@ -17,8 +17,8 @@ import { labProtocols } from '../support/tested-protocols.ts';
 const cases = labProtocols.flatMap(({ id }) => range(sampled(casesPerProtocol(4))).map((number) => ({ id, number })));
 
 /** Opens the run before the last click, and makes that click. The figure is measured meanwhile, as on the page. */
-function clicked({ before, run }) {
-  const session = createSession(before.scenario, before.protocol);
+function clicked({ before, run }, protocol = before.protocol) {
+  const session = createSession(before.scenario, protocol);
   const player = sessionPlayer(session);
   const settle = () => {
     const figure = tellRun(session.getState().simulation, { figure: { id: undefined, formOf } });
@@ -42,7 +42,7 @@ describe.each(cases)('$id $number', ({ id, number }) => {
   it('is told on the page as it is from its text alone', () => {
     const click = lastClick(id, number);
     const { simulation, chapter, told } = clicked(click);
-    const fresh = kernel.runToEnd(simulation.scenario, simulation.protocol);
+    const fresh = runToEnd(simulation.scenario, simulation.protocol);
     const alone = atOnce(tellRun(fresh, { ending: true, chapterAt: 0, answer: { before: told.before } }));
     expect(texts(chapter.moments)).toEqual(texts(alone.chapter.moments));
     expect(told.ending.outcome.text).toBe(alone.ending.outcome.text);
@@ -51,12 +51,15 @@ describe.each(cases)('$id $number', ({ id, number }) => {
 
   it('computes no run to its end twice', () => {
     const click = lastClick(id, number);
-    const advance = vi.spyOn(kernel, 'advance');
-    onTestFinished(() => advance.mockRestore());
-    clicked(click);
-    const ended = advance.mock.results
-      .filter(({ value }, index) => value.status === 'finished' && advance.mock.calls[index][0].status === 'running')
-      .map(({ value }) => printText(value.scenario, value.protocol));
+    const { protocol } = click.before;
+    // The protocol is asked for the outcome of each run that is judged.
+    const judged = new Map();
+    const outcome = (world, run) => {
+      judged.set(run.trace, printText(run.scenario, protocol));
+      return protocol.outcome?.(world, run);
+    };
+    clicked(click, { ...protocol, outcome });
+    const ended = [...judged.values()];
     expect(ended.length).toBeGreaterThan(1);
     expect(ended.filter((text, index) => ended.indexOf(text) < index)).toEqual([]);
   });

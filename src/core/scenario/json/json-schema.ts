@@ -247,7 +247,13 @@ function oneOf<const Choices extends readonly string[]>(choices: Choices) {
 /** The message for a missing key, an unknown key, or a value that is not an object. */
 function keyMessage(known: readonly string[]) {
   return ({ expected, input }: v.StrictObjectIssue): string => {
-    if (expected === 'never') return unknownWord(input, 'no key here', known);
+    // The lab writes `origin` itself.
+    if (expected === 'never')
+      return unknownWord(
+        input,
+        'no key here',
+        known.filter((key) => key !== 'origin'),
+      );
     return expected === 'Object' ? 'is no object' : 'is missing';
   };
 }

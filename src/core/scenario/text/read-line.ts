@@ -43,6 +43,8 @@ export const STATEMENTS = [
   'vary',
 ] as const;
 type Statement = (typeof STATEMENTS)[number];
+/** The lab writes `origin` itself. */
+const TYPED = STATEMENTS.filter((one) => one !== 'origin');
 
 /** Options may stand among the settings of the run. A setting wins over an option of the same name. */
 export function readHeader(
@@ -77,7 +79,7 @@ export function readLine(
   const [first = '', ...rest] = words;
   if (isStatement(first)) return readStatement(first, rest, draft, line, protocol);
   if (!first.startsWith('@') && first !== 'when')
-    return unknownWord(first, 'nothing a line can begin with', [...STATEMENTS, '@time', 'when']);
+    return unknownWord(first, 'nothing a line can begin with', [...TYPED, '@time', 'when']);
   const timed = readTimedLine(words);
   if (!timed.ok) return timed.error;
   push(draft, timed.value.list, timed.value.entry, line);

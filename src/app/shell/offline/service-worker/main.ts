@@ -1,4 +1,4 @@
-/** The entry point of `sw.js` (docs/dev/adr/responsiveness.md). A version takes over only when its cache is complete. */
+/** The entry point of `sw.js` (docs/dev/adr/offline.md). A version takes over only when its cache is complete. */
 import { deleteUnusedCaches } from './delete-unused-caches.ts';
 import { fillCache } from './fill-cache.ts';
 import { respond } from './respond.ts';
