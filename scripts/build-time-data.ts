@@ -8,14 +8,15 @@ import { galleryScenario } from '../src/story/origin.ts';
 
 export { contents } from '../src/teach/contents.ts';
 
-export function firstForms(): readonly (readonly [string, readonly FormName[]])[] {
-  return protocols.map((protocol) => {
-    const forms = protocol.gallery.flatMap((one) => {
+export function firstForms(): readonly (readonly [string, FormName])[] {
+  return protocols.flatMap((protocol) => {
+    const runs = protocol.gallery.flatMap((one) => {
       const [scenario, figure] = [galleryScenario(one, protocol), sceneNamed(protocol, one.view)];
       if (scenario === undefined || figure === undefined) return [];
       const run = advance(begin(scenario, protocol), 0);
-      return formNameOf(contentOf(run, passingWorld(run, 0), figure).scene);
+      return [[`${protocol.id}/${one.path}`, formNameOf(contentOf(run, passingWorld(run, 0), figure).scene)] as const];
     });
-    return [protocol.id, [...new Set(forms)]];
+    const first = runs[0]?.[1];
+    return first === undefined ? [] : [[protocol.id, first] as const, ...runs.filter(([, form]) => form !== first)];
   });
 }

@@ -34,11 +34,11 @@ export interface Wanted {
   /** The moments around this time. Most runs have one chapter. */
   readonly chapterAt?: TrueTime | undefined;
   readonly moments?: boolean | undefined;
-  readonly answer?: Comparison | undefined;
+  readonly answer?: AnswerWanted | undefined;
   readonly figure?: FigureWanted | undefined;
 }
 
-interface Comparison {
+interface AnswerWanted {
   /** The scenario without the last edit. A link has none. */
   readonly before?: Scenario | undefined;
   /** It is compared as it is. Otherwise it gets the time and the work that the page has added to the edited run. */
@@ -77,7 +77,7 @@ function* endingOf(run: Simulation): Pieces<Ending | undefined> {
 /** The latest of each run, so that Undo finds it. */
 const answers = new WeakMap<Simulation, { readonly before: Scenario | undefined; readonly answer: Answer }>();
 
-function* answerTo(run: Simulation, { before, isExact }: Comparison): Pieces<Answer> {
+function* answerTo(run: Simulation, { before, isExact }: AnswerWanted): Pieces<Answer> {
   if (isExact) return yield* answerOf(run, before);
   const known = answers.get(run);
   const answer = known && known.before === before ? known.answer : yield* answerToEdit(run, before);

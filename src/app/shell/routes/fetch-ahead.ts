@@ -14,12 +14,13 @@ export const importFailurePage = once(() => import('../../pages/failures/failure
 export function fetchAhead(): void {
   const hash = currentHash();
   if (hash.length <= '#/'.length) return void Promise.allSettled([importModule('raft')]);
-  const [, version, kind, id = ''] = /^#(v\d+)?\/(?:(topic|failure|lesson)\/)?([a-z0-9-]+)/.exec(hash) ?? [];
+  const [, version, kind, id = '', path = ''] =
+    /^#(v\d+)?\/(?:(topic|failure|lesson)\/)?([a-z0-9-]+)(\/[a-z0-9-]+)?/.exec(hash) ?? [];
   const protocol = kind === 'failure' ? undefined : importModule(id);
   if (protocol === undefined && version === undefined && kind === undefined) return;
   void Promise.allSettled([
     protocol,
-    ...formsFor(protocol && id).map((load) => load()),
+    ...formsFor(protocol && id, path).map((load) => load()),
     import('../../player/frame/around-picture.ts'),
     kind === 'topic' && importTopicPage(),
     kind === 'failure' && importFailurePage(),
@@ -29,9 +30,10 @@ export function fetchAhead(): void {
 }
 
 /** The address of a lesson or a failure does not name its protocol. */
-function formsFor(protocol: string | undefined): readonly (() => Promise<unknown>)[] {
+function formsFor(protocol: string | undefined, path: string): readonly (() => Promise<unknown>)[] {
   if (protocol === undefined) return Object.values(FORM_FILES);
-  return FIRST_FORMS.get(protocol)?.flatMap((name) => (name === 'crowd' ? [] : FORM_FILES[name])) ?? [];
+  const name = FIRST_FORMS.get(protocol + path) ?? FIRST_FORMS.get(protocol);
+  return name === undefined || name === 'crowd' ? [] : [FORM_FILES[name]];
 }
 
 /** Only the first import of a file waits for its styles, and fails without them. */

@@ -1,4 +1,7 @@
 import type { FormName } from '../../../draw/scene/form-name.ts';
 
-/** For each protocol, the forms of scene that its gallery runs open with. The build fills it in (scripts/contents.ts). */
-export const FIRST_FORMS: ReadonlyMap<string, readonly FormName[]> = new Map();
+/**
+ * The form of scene that a protocol's first gallery run opens with, by the protocol's id. Runs that open with another
+ * are listed as `protocol/path`. The build fills it in (scripts/contents.ts).
+ */
+export const FIRST_FORMS: ReadonlyMap<string, FormName> = new Map();
