@@ -51,7 +51,7 @@ const NAMED: Readonly<Partial<Record<string, Hue>>> = {
 const VALUES: Readonly<Partial<Record<string, Hue>>> = { green: 'epoch-5', yellow: 'epoch-4' };
 
 /** The colours of terms, sides and values. None of them is the colour of a state, and the first differ most. */
-const DATA_HUES = ['epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6'] as const;
+export const DATA_HUES = ['epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6'] as const;
 export const CLEAREST_HUES: readonly Hue[] = DATA_HUES.slice(0, 3);
 
 /** A key's usual colour. That of `S2` is that of term 2, and term 0 is grey. */

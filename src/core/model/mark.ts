@@ -1,7 +1,7 @@
 /** An author's change to how a run is told and drawn. No run depends on it (docs/marks.md). */
 
 /** They hold only in the plain diagram, whatever the moment (docs/diagram.md). */
-const DIAGRAM_MARKS = ['diagram', 'from', 'until', 'lanes', 'omit', 'label', 'style', 'bar', 'shift'] as const;
+const DIAGRAM_MARKS = ['diagram', 'from', 'until', 'lanes', 'omit', 'label', 'style', 'bar', 'shift', 'arrow'] as const;
 
 /** They stand between the diagram's events, at a time, so that they stay when an event is moved or lost. */
 const REMARKS = ['aside', 'divider', 'frame'] as const;
@@ -12,6 +12,7 @@ export const DIAGRAM_STYLES = ['dashed', 'cut', 'cross', 'red', 'blue', 'green',
 /** The words of `mark diagram`. Each says what it changes. */
 export const DIAGRAM_SWITCHES = {
   down: { isDown: true },
+  up: { isUp: true },
   'to-scale': { isToScale: true },
   rows: { hasRows: true },
   lamport: { stamps: 'lamport' },
@@ -25,6 +26,12 @@ export const DIAGRAM_SWITCHES = {
   routine: { hasRoutine: true },
   tex: { isTex: true },
   title: { hasTitle: true },
+  phases: { hasPhases: true },
+  'no-verdict': { hasVerdict: false },
+  'colour-by-sender': { coloursBy: 'sender' },
+  'colour-by-kind': { coloursBy: 'kind' },
+  'dash-by-sender': { dashesBy: 'sender' },
+  'dash-by-kind': { dashesBy: 'kind' },
 } as const;
 
 const STORY_MARKS = [

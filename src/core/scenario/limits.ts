@@ -73,6 +73,7 @@ export const MAX_MARK_LENGTHS = {
   lanes: 1_000,
   omit: 200,
   label: 120,
+  arrow: 120,
   style: 40,
   shift: 24,
 } as const;

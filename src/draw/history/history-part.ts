@@ -16,6 +16,8 @@ export interface Excerpt extends PartVerdict {
   readonly operations: readonly HistoryOperation[];
 }
 
+/** In a longer history a conflict is hard to see, so an excerpt is drawn. */
+export const MOST_OPERATIONS = 30;
 /** How many operations to show from the end of the longest order, and before the conflict. All must fit on a screen. */
 const [LAST, LEADING] = [3, 2];
 

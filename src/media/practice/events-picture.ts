@@ -22,28 +22,28 @@ export function eventsPicture(
   isAnswered: boolean,
 ): Drawing {
   const content = ownContent(picture, isAnswered) ?? letteredContent(question, picture, isAnswered);
-  const isDown = picture.own !== undefined && diagramChoices(picture.own.run).isDown;
-  const layout = layOut(content, { isDown, isTight: !isWide });
+  const { isDown = false, isUp = false } = picture.own ? diagramChoices(picture.own.run) : {};
+  const layout = layOut(content, { isDown, isUp, isTight: !isWide });
   // The other questions say that time runs from left to right.
   const mayTurn = picture.own !== undefined || picture.showsStamps;
   if (!mayTurn || layout.bounds.width <= (isWide ? WIDEST.wide : WIDEST.narrow)) return drawLayout(layout);
-  const turned = layOut(content, { isDown: !isDown, isTight: !isWide });
+  const turned = layOut(content, { isDown: !layout.isUpright, isTight: !isWide });
   return drawLayout(turned.bounds.width < layout.bounds.width ? turned : layout);
 }
 
 function ownContent({ own, events }: EventsPicture, isAnswered: boolean): Content | undefined {
   if (own === undefined) return undefined;
   const { run, asksStamps } = own;
-  const content = readRun(
-    run,
-    diagramChoices(run, { stamps: 'none', isBlank: false, hasWords: false, hasLetters: false }),
-  );
+  // With stamps, a receipt and its reply have a dot each.
+  const stamps = asksStamps ? 'lamport' : 'none';
+  const plain = { isBlank: false, hasWords: false, hasLetters: false, hasVerdict: isAnswered };
+  const content = readRun(run, diagramChoices(run, { ...plain, stamps }));
   if (content === undefined || !asksStamps) return content;
   const dots = content.dots.map((dot): Dot => {
     const asked = events.find(({ event }) => dot.events?.some((id) => stampOf(run.trace, id) === event));
     return asked
       ? { ...dot, words: { text: asked.letter }, stamp: isAnswered ? withPlainVectors(asked.stamp) : undefined }
-      : dot;
+      : { ...dot, stamp: undefined };
   });
   return { ...content, dots };
 }

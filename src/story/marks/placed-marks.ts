@@ -85,8 +85,8 @@ function place(run: Simulation, written: Mark): PlacedMark | undefined {
   const at = event === undefined ? own(ends, written.at) : trace.at(event);
   const on = written.on === undefined ? undefined : findTarget(run, written.on, event ?? trace.countAt(at ?? 0) - 1);
   if (at === undefined || (written.on !== undefined && on === undefined)) return undefined;
-  // A moment shows only its past.
-  if (typeof on === 'number' && trace.at(on) > at) return undefined;
+  // A moment shows only its past, but an author's arrow may point back in time.
+  if (written.kind !== 'arrow' && typeof on === 'number' && trace.at(on) > at) return undefined;
   return {
     ...common,
     ...(written.view && {

@@ -26,8 +26,6 @@ export interface ViewState {
   readonly isTrueTime: boolean;
   /** It depends on the timeline's width, so the timeline reports it. undefined: no such timeline is shown. */
   readonly axis: FoldedAxis | undefined;
-  /** The user draws on the timeline, so its axis is kept, and everything stays where it was put. */
-  readonly isAxisKept: boolean;
   /** The event that the user has stepped to. Several share an instant, so the playhead alone does not tell. */
   readonly steppedTo?: EventId | undefined;
 }
@@ -37,7 +35,7 @@ interface RunView extends Pick<ViewState, 'window' | 'isWindowChosen' | 'axis'> 
 }
 
 export function firstView(simulation: Simulation, cursor: TrueTime, shows?: Micros): Omit<ViewState, 'axis'> {
-  return { isTrueTime: false, isWindowChosen: false, isAxisKept: false, ...fitted(simulation, cursor, shows) };
+  return { isTrueTime: false, isWindowChosen: false, ...fitted(simulation, cursor, shows) };
 }
 
 export function shownWindow({ window, isWindowChosen, axis }: Omit<RunView, 'simulation'>): TimeSpan {

@@ -90,3 +90,5 @@ export const exampleReadGoesBack = 'A read goes back';
 export const exampleLostAnswer = 'An answer was lost';
 export const exampleLostAppend = 'A lost append';
 export const exampleWriteSkew = 'Write skew';
+export const withoutAnswer = (operation: string) => `${operation} (no answer)`;
+export const hasFailed = (operation: string) => `${operation} (failed)`;

@@ -13,3 +13,8 @@ export const beforeHomework =
 export const drawFirst = 'Draw some events first.';
 export const tooLarge = (events: number) => `Homework has room for ${events} events with short labels.`;
 export const nothingToAsk = 'Homework needs clocks that start at 0 and keep the usual rules.';
+export const whichCuts = 'Which cuts are consistent?';
+export const cutsAreDashed = 'A cut is a dashed line across all lanes.';
+export const isLinearizable = 'Is this history linearizable?';
+export const linearizable = 'Linearizable';
+export const barsAreOperations = 'Each bar is an operation, from its call to its answer.';

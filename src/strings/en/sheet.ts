@@ -1,10 +1,6 @@
-/** Drawing events and messages on the timeline of a logical clock. */
+/** Drawing events and messages on the sheet of a logical clock. */
 
 export const drawYourOwn = 'Draw your own diagram';
-export const pointerHint = 'Press a lane to add an event. Drag from lane to lane to send. Drag an event to move it.';
-export const draw = 'Draw';
-export const dragHint = 'Drag from lane to lane to send. Drag an event to move it.';
-export const keysHint = 'The arrow keys move this event, + adds a receiver, and Delete removes it.';
 export const addEvent = 'Add event';
 export const addMessage = 'Add message';
 export const deleteSelected = 'Delete';
@@ -12,7 +8,6 @@ export const deleteEvent = 'Delete event';
 export const deleteMessage = 'Delete message';
 export const moveEvent = 'Move event';
 export const moveMessage = 'Move message';
-export const tidy = 'Tidy up';
 export const cannotAct = (process: string) => `${process} is down or paused at that time, so it cannot have an event.`;
 export const keepsOrder = 'The links of this run keep messages in order, so one cannot overtake another.';
 export const addBar = 'Add bar';

@@ -20,7 +20,7 @@ const KEPT_MARKS: readonly Mark['kind'][] = ['diagram', 'label', 'name', 'style'
 /** Far more than a diagram needs, so that no link can block the page. */
 const MAX_WORK = 20_000;
 
-/** The teacher's page for this run. It asks for the stamps that the diagram shows, if it shows any. */
+/** The teacher's page for this run. It asks about the cuts and bars, or else also for the stamps, if the diagram shows any. */
 export function teachersAddress(run: Simulation): Result<string, string> {
   const { scenario, protocol, trace } = run;
   const { length } = trace.steps('stamp');
@@ -34,7 +34,9 @@ export function teachersAddress(run: Simulation): Result<string, string> {
   const diagram = packCode(printText({ ...scenario, protocol: topic, title: '', marks }, protocol));
   const whole = { parts: [{ topic, kinds: all }], count: all.length, seed: seedOfDiagram(diagram), diagram };
   if (homeworkAddress(whole, 'teach').length > MAX_ADDRESS_LENGTH) return fail(strings.tooLarge(MAX_LETTERS));
-  return ok(homeworkAddress(shown === 'no-stamps' ? askingFor(whole, all.slice(-1)) : whole, 'teach'));
+  const drawn = all.filter((kind) => kind === 'cuts' || kind === 'linearizability');
+  const asked = drawn.length > 0 ? drawn : shown === 'no-stamps' ? all.slice(-1) : all;
+  return ok(homeworkAddress(askingFor(whole, asked), 'teach'));
 }
 
 export function askingFor(homework: Homework, kinds: readonly string[]): Homework {

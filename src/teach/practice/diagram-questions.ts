@@ -1,4 +1,4 @@
-/** The questions on a teacher's diagram: its timestamps, and the orders of its broadcasts. */
+/** The questions on a teacher's diagram: its timestamps, the orders of its broadcasts, its cuts and its bars. */
 
 import { no, whichTimestamps, yes } from '#strings/practice.ts';
 import * as strings from '#strings/practice-diagram.ts';
@@ -8,6 +8,9 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { clockText, type StampDetail } from '../../core/model/trace/logical-clock.ts';
 import type { StateCell, StateColumn } from '../../core/questions/exam.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { judgeBars } from '../../story/drawn/bars.ts';
+import { markedCuts, sentBackwards } from '../../story/drawn/cuts.ts';
+import { cutName, tellBars, tellCut, tellInitial } from '../../story/drawn/tell-drawn.ts';
 import { laneLabel, stampLabel } from '../../story/marks/diagram-labels.ts';
 import { ORDERS, ordersOf } from '../../story/orders/sheet-orders.ts';
 import { ORDER_NAMES, tellOrder } from '../../story/orders/tell-orders.ts';
@@ -32,7 +35,9 @@ export function diagramQuestions(run: Simulation, seed: number): readonly Questi
   const { scenario, protocol, trace, reached } = run;
   if (trace.steps('stamp').length > MAX_LETTERS) return [];
   const events = namedEvents(run);
-  const asked = [askStamps(run, events), askOrders(run)].filter(({ rows }) => rows.length > 0);
+  const asked = [askStamps(run, events), askOrders(run), askCuts(run), askBars(run)].filter(
+    ({ rows }) => rows.length > 0,
+  );
   return asked.map(({ takes, rows, ...words }): Question => {
     const tables = [...new Set(rows.map(({ lane }) => lane))].map((lane) => ({
       columns: [{ title: '', takes }],
@@ -103,4 +108,24 @@ function askOrders(run: Simulation): Asked {
     return { name: ORDER_NAMES[order], key: verdict === 'holds' ? 'yes' : 'no', says: tellOrder(run, order, verdict) };
   });
   return { kind: 'orders', asks: strings.whichOrders, note: strings.deliveries, takes: { yes, no }, rows };
+}
+
+function askCuts(run: Simulation): Asked {
+  const cuts = markedCuts(run);
+  const rows = cuts.map((cut, index) => ({
+    name: cutName(cuts, index),
+    key: sentBackwards(run.trace, cut).length === 0 ? 'yes' : 'no',
+    says: tellCut(run, cuts, index),
+  }));
+  return { kind: 'cuts', asks: strings.whichCuts, note: strings.cutsAreDashed, takes: { yes, no }, rows };
+}
+
+function askBars(run: Simulation): Asked {
+  const asked = { kind: 'linearizability', asks: strings.isLinearizable, takes: { yes, no } };
+  const judged = judgeBars(run);
+  if (judged === undefined || 'unread' in judged || judged.verdict.verdict === 'undecided')
+    return { ...asked, note: undefined, rows: [] };
+  const key = judged.verdict.verdict === 'holds' ? 'yes' : 'no';
+  const note = joined([strings.barsAreOperations, tellInitial(judged.initial)]);
+  return { ...asked, note, rows: [{ name: strings.linearizable, key, says: tellBars(run, judged) }] };
 }

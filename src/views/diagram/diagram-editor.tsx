@@ -11,13 +11,14 @@ import styles from './diagram.module.css';
 import { FittedDrawing } from './fitted-drawing.tsx';
 import { Handles } from './handles.tsx';
 import { type DiagramPart, type Handle, handlesOf, REACH, shiftOf } from './parts.ts';
-import { drawnPart, movedByKey, strokesAt } from './sheet-edits.ts';
+import { movedByKey, strokesAt } from './sheet-edits.ts';
 import { type PointerOptions, usePointer } from './use-pointer.ts';
 
 interface EditorProps extends PointerOptions {
   /** A line marks this time. */
   readonly playhead: TrueTime | undefined;
   readonly open: DiagramPart | undefined;
+  readonly onErase: (part: DiagramPart) => void;
   /** These dots of a sheet are ringed while the menu of `dot` is open, and in rows while one points at it. */
   readonly concurrentWith: (dot: number) => readonly number[];
 }
@@ -31,11 +32,11 @@ export function DiagramEditor(props: EditorProps) {
   const drawing = useMemo(() => drawLayout(layout), [layout]);
   const head = useMemo(() => drawLaneNames(layout), [layout]);
   const handles = useMemo(() => handlesOf(layout), [layout]);
-  const { preview, latest, handlers } = usePointer(props, handles);
+  const { preview, drawn: latest, handlers } = usePointer(props, handles);
   const across = playhead === undefined ? [] : lanes.map((_, lane) => layout.pointAt(lane, playhead));
   const onMove = (handle: Handle, { x, y }: Point) => {
     const dot = handle.of === 'dot' ? dots[handle.index] : undefined;
-    if (sheet && dot) onDraw(movedByKey(sheet, dot, x + y));
+    if (sheet && dot) onDraw(movedByKey(sheet, dot, layout.unturned({ x, y }).x || x + y));
     else onShift(handle, shiftOf(layout, handle, { x: x * KEY_SHIFT, y: y * KEY_SHIFT }));
   };
   const keyOf = ({ of, index }: DiagramPart) => {
@@ -66,7 +67,8 @@ export function DiagramEditor(props: EditorProps) {
         <Handles
           {...{ handles, open, onOpen, onMove, keyOf }}
           onPoint={setPointed}
-          drawn={sheet && latest && drawnPart(sheet, latest)}
+          drawn={latest}
+          onErase={props.onErase}
         />
         <g className={styles.overlay}>
           {drawn([line(across, { stroke: 'accent', opacity: 0.5 }), ...rings, ...preview])}

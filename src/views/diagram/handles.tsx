@@ -17,13 +17,15 @@ interface HandlesProps {
   readonly onPoint: (key: string | undefined) => void;
   /** An arrow key with Shift. */
   readonly onMove: (handle: Handle, direction: Point) => void;
+  /** The Delete key. */
+  readonly onErase: (part: DiagramPart) => void;
   /** It takes the focus. */
   readonly drawn: DiagramPart | undefined;
   /** It stays the same when an event passes another, so that the focus does. */
   readonly keyOf: (part: DiagramPart) => string;
 }
 
-export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, keyOf }: HandlesProps) {
+export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, onErase, keyOf }: HandlesProps) {
   const [current, setCurrent] = useState(0);
   const onKey = (event: KeyboardEvent<SVGElement>, handle: Handle, place: number) => {
     const { currentTarget, shiftKey } = event;
@@ -37,6 +39,11 @@ export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, keyOf }
       // The menu's field has the focus before the browser inserts the character.
       event.stopPropagation();
       press();
+    } else if (event.key === 'Delete' || event.key === 'Backspace') {
+      event.stopPropagation();
+      // A lane stays, whatever is erased.
+      currentTarget.parentElement?.querySelector<SVGElement>('[data-part="lane"]')?.focus({ preventScroll: true });
+      onErase(handle);
     } else rowKeys({ press, down: (by) => step(0, by), right: (by) => step(by, 0) })(event);
   };
   return (

@@ -11,12 +11,13 @@ import {
   distanceToSegment,
   type Point,
 } from '../../core/base/geometry.ts';
+import { outlineOf } from '../../draw/diagram/space-time/draw-layout.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';
 import { middleOf } from '../../draw/diagram/space-time/layout.ts';
 import { distanceToTrack, trackThrough } from '../../draw/track.ts';
 
 export interface DiagramPart {
-  readonly of: 'lane' | 'dot' | 'arrow';
+  readonly of: 'lane' | 'dot' | 'arrow' | 'pointer' | 'frame';
   readonly index: number;
 }
 
@@ -30,8 +31,8 @@ export interface Handle extends DiagramPart {
 /** How near a press must be, px. */
 export const REACH = 10;
 
-/** In the order of reading: the lanes, and then each event with its arrows. */
-export function handlesOf({ content, lanes, dots, arrows }: Layout): readonly Handle[] {
+/** In the order of reading: the lanes, each event with its messages, and then the author's frames and arrows. */
+export function handlesOf({ content, lanes, dots, arrows, remarks, pointers }: Layout): readonly Handle[] {
   const laneName = (lane: number) => content.lanes[lane]?.text ?? '';
   const joined = (...words: readonly (string | false | undefined)[]) => words.filter(Boolean).join(', ');
   return [
@@ -55,6 +56,20 @@ export function handlesOf({ content, lanes, dots, arrows }: Layout): readonly Ha
         ...leaving,
       ];
     }),
+    ...remarks.flatMap(({ mark, words, box, label }, index): Handle[] =>
+      mark?.kind === 'frame'
+        ? [{ of: 'frame', index, name: joined(strings.frame, words.text), points: outlineOf(box), label: label?.box }]
+        : [],
+    ),
+    ...pointers.map(
+      ({ words, points, label }, index): Handle => ({
+        of: 'pointer',
+        index,
+        name: joined(strings.pointer, words.text),
+        points,
+        label: label?.box,
+      }),
+    ),
   ];
 }
 
@@ -78,8 +93,8 @@ export function handleAt(layout: Layout, handles: readonly Handle[], point: Poin
 }
 
 /** The `shift` that moves a part's label by this much on the page. */
-export function shiftOf({ turned }: Layout, { of, points, label }: Handle, by: Point): Point | undefined {
+export function shiftOf({ unturned }: Layout, { of, points, label }: Handle, by: Point): Point | undefined {
   if (label === undefined) return undefined;
   const [now, origin] = [centreOf(label), middleOf(of === 'dot' ? points.slice(0, 1) : points)];
-  return turned({ x: now.x + by.x - origin.x, y: now.y + by.y - origin.y });
+  return unturned({ x: now.x + by.x - origin.x, y: now.y + by.y - origin.y });
 }

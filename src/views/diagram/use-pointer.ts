@@ -1,4 +1,4 @@
-/** The pointer on the plain diagram. A press opens a menu, a label is dragged, and on a sheet the lanes draw. */
+/** The pointer on the plain diagram. A press opens a menu, and a label is dragged. On a sheet the lanes draw, unless Shift is held. Any other drag adds a mark. */
 
 import { type PointerEvent, useState } from 'react';
 import { distanceToBox, type Point } from '../../core/base/geometry.ts';
@@ -9,8 +9,9 @@ import { circle, line, rect, type Shape } from '../../draw/shapes.ts';
 import type { Anchor } from '../intents.ts';
 import { pointIn } from '../ui/on-screen.ts';
 import { useDrag } from '../ui/use-drag.ts';
-import { type DiagramPart, distanceToLane, type Handle, handleAt, REACH, shiftOf } from './parts.ts';
-import { type Drag, dragged, pressed, type Sheet } from './sheet-edits.ts';
+import { type Addition, added, addedPart, previewOfAdded } from './added-marks.ts';
+import { type DiagramPart, distanceToLane, dotAt, type Handle, handleAt, REACH, shiftOf } from './parts.ts';
+import { type Drag, dragged, drawnPart, pressed, type Sheet } from './sheet-edits.ts';
 
 export interface PointerOptions {
   readonly layout: Layout;
@@ -19,20 +20,25 @@ export interface PointerOptions {
   readonly hasMenu: boolean;
   readonly onOpen: (part: DiagramPart, anchor: Anchor) => void;
   readonly onDraw: (change: Redrawing | undefined) => void;
+  readonly onAdd: (addition: Addition) => void;
   readonly onShift: (part: DiagramPart, shift: Point | undefined) => void;
 }
 
-/** Returns the `preview` of a drag, the `latest` drawing while it has had no menu, and the `handlers` for the SVG. */
+/** Returns the `preview` of a drag, the part that was `drawn` last while it has had no menu, and the `handlers` for the SVG. */
 export function usePointer(
-  { layout, sheet, hasMenu, onOpen, onDraw, onShift }: PointerOptions,
+  { layout, sheet, hasMenu, onOpen, onDraw, onAdd, onShift }: PointerOptions,
   handles: readonly Handle[],
 ) {
   const [preview, setPreview] = useState<readonly Shape[]>([]);
-  const [latest, setLatest] = useState<Redrawing>();
+  const [latest, setLatest] = useState<Redrawing | Addition>();
   if (hasMenu && latest) setLatest(undefined);
   const draw = (change: Redrawing | undefined) => {
     setLatest(change);
     onDraw(change);
+  };
+  const add = (addition: Addition | undefined) => {
+    setLatest(addition);
+    if (addition) onAdd(addition);
   };
   const pointOf = (event: PointerEvent): Point => {
     const { x, y } = pointIn(event.currentTarget, event);
@@ -45,9 +51,11 @@ export function usePointer(
       const { lane } = layout.spotAt(start);
       const far = distanceToLane(layout, lane, start);
       const held = handles.find(
-        ({ of, label }) => far > REACH && of !== 'lane' && label && distanceToBox(start, label) === 0,
+        ({ of, label }) =>
+          far > REACH && (of === 'dot' || of === 'arrow') && label && distanceToBox(start, label) === 0,
       );
-      return { start, lane, held, hasMenu, hasLeft: false, isOnLane: far <= 1.5 * REACH };
+      const isPointer = event.shiftKey || dotAt(layout, start) !== undefined;
+      return { start, isPointer, lane, held, hasMenu, hasLeft: false, isOnLane: far <= 1.5 * REACH && !event.shiftKey };
     },
     onMove: (grip, _, event) => {
       const end = pointOf(event);
@@ -60,6 +68,7 @@ export function usePointer(
           }),
         ]);
       else if (sheet && grip.isOnLane) setPreview(previewOf(sheet, { ...grip, end }));
+      else setPreview(previewOfAdded(layout, { ...grip, end }));
     },
     onDrop: (grip, moved, event) => {
       setPreview([]);
@@ -70,10 +79,12 @@ export function usePointer(
       else if (held) onShift(held, shiftOf(layout, held, { x: end.x - start.x, y: end.y - start.y }));
       else if (sheet && isOnLane && moved) draw(dragged(sheet, { ...grip, end }));
       else if (sheet && isOnLane && !grip.hasMenu) draw(pressed(sheet, start));
+      else if (moved) add(added(layout, { ...grip, end }));
     },
     onCancel: () => setPreview([]),
   });
-  return { preview, latest, handlers };
+  const drawn = latest && ('of' in latest ? addedPart(layout, latest) : sheet && drawnPart(sheet, latest));
+  return { preview, drawn, handlers };
 }
 
 function previewOf(sheet: Sheet, drag: Drag): readonly Shape[] {

@@ -17,13 +17,13 @@ import type { Outline } from '../../draw/timeline/outline/outline.ts';
 import type { Tones } from '../../draw/timeline/tones.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
+import type { DrawnMessage } from './gestures/use-drawing.ts';
 import { Backdrop } from './layers/backdrop.tsx';
 import { ChangeLayer } from './layers/change-layer.tsx';
+import { DrawnLine } from './layers/drawn-line.tsx';
 import { Overlay } from './layers/overlay.tsx';
 import { OutlineLayer, PictureLayer } from './layers/picture-layer.tsx';
 import { ShapeLayer } from './layers/shape-layer.tsx';
-import { DrawnLine } from './sheet/drawn-line.tsx';
-import type { DrawnMessage } from './sheet/use-drawing.ts';
 import styles from './timeline.module.css';
 
 interface LaneAreaProps {

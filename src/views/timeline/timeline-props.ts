@@ -7,7 +7,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Match, Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Redrawing, TracedStroke } from '../../core/sim/strokes/strokes.ts';
+import type { Redrawing } from '../../core/sim/strokes/strokes.ts';
 import type { Rows } from '../../draw/timeline/axes/rows.ts';
 import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
 import type { Change } from '../../draw/timeline/causality/change.ts';
@@ -81,18 +81,10 @@ export interface TimelineProps extends UsedIntents {
   /** Called when the user selects a clock. Without it the dropdown is hidden. */
   readonly onClocks?: (clocks: ClockKind | 'none') => void;
 
-  /** The user drew a line between two lanes, or changed one of `strokes`. */
+  /** The user drew a line between two lanes. */
   readonly onDraw?: ((change: Redrawing) => void) | undefined;
-  /** Makes the timeline a sheet, on which these can be moved and deleted, and events can be added. */
-  readonly strokes?: readonly TracedStroke[] | undefined;
-  /** Shows the sheet's hint and buttons under the lanes. */
-  readonly hasSheetBar?: boolean;
-  /** Further buttons for that bar. */
-  readonly sheetTools?: ReactNode;
   /** Controls on top of the lanes. `body` is the element that scrolls them. */
   readonly overLanes?: (body: RefObject<HTMLElement | null>, rows: Rows) => ReactNode;
-  /** Spreads the drawn events over the sheet. Without it the button is disabled. */
-  readonly onTidy?: (() => void) | undefined;
   /** Called on a double click on the fault track, or a click on its + button. Without it the track is hidden. */
   readonly onAddFaultAt: ((at: TrueTime, anchor: Anchor) => void) | undefined;
   /** The accessible name, if a page has two timelines. Defaults to `Timeline`. */

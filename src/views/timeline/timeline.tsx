@@ -15,9 +15,6 @@ import { LaneLabels } from './lane-labels.tsx';
 import { AnnotationLayer } from './layers/annotation-layer.tsx';
 import { DivergenceMarker } from './layers/change-layer.tsx';
 import { Playhead } from './playhead.tsx';
-import { selectedStroke } from './sheet/selected-stroke.ts';
-import { SheetBar } from './sheet/sheet-bar.tsx';
-import { isDeleteKey, SheetHandles } from './sheet/sheet-handles.tsx';
 import { summaryOf } from './summary.ts';
 import styles from './timeline.module.css';
 import type { TimelineProps } from './timeline-props.ts';
@@ -31,8 +28,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const diagram = useDiagram(props);
   const { root, ready, narrow, labels, header, scale, rows, gestures } = diagram;
   const { trace, scenario, protocol, cursor, hover } = props;
-  const selected = selectedStroke(trace, props.strokes ?? [], props.selection);
-  const onDelete = selected && (() => props.onDraw?.({ erased: [selected.fault] }));
   return (
     <section
       ref={root}
@@ -40,8 +35,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       aria-label={props.name ?? strings.timeline}
       style={{ minHeight: diagram.minHeight }}
       data-panning={gestures.isPanning ? '' : undefined}
-      data-sheet={props.strokes && ''}
-      onKeyDown={({ key, target }) => isDeleteKey(key) && target === diagram.laneArea.current && onDelete?.()}
       {...gestures.handlers}
     >
       {ready && (
@@ -50,11 +43,6 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           <Lanes {...props} diagram={diagram} />
           {props.overLanes?.(diagram.body, rows)}
           {(props.onClocks || props.onTrueTime) && <Tools {...props} diagram={diagram} />}
-          {diagram.footer > 0 && (
-            <SheetBar drawing={diagram.drawing} height={diagram.footer} onDelete={onDelete} onTidy={props.onTidy}>
-              {props.sheetTools}
-            </SheetBar>
-          )}
           {cursor !== undefined && <VerticalLines {...props} diagram={diagram} cursor={cursor} />}
           {hover !== undefined && hover < trace.countAt(diagram.until) && (
             <Tip
@@ -192,7 +180,6 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         spotlight={isLooking || diagram.isGliding ? undefined : diagram.lit}
       />
       <FoldButtons diagram={diagram} trace={trace} reached={Math.min(props.reached, until)} />
-      <SheetHandles diagram={diagram} />
     </div>
   );
 }
@@ -209,10 +196,7 @@ function VerticalLines({
   const { labels, scale, intents } = diagram;
   const { duration, model } = scenario;
   return (
-    <div
-      className={styles.playheadPlace}
-      style={{ left: labels, width: scale.width, bottom: diagram.tools + diagram.footer }}
-    >
+    <div className={styles.playheadPlace} style={{ left: labels, width: scale.width, bottom: diagram.tools }}>
       {model?.timing === 'partially-synchronous' && model.gst !== undefined && (
         <div inert={frozen === true}>
           <GstMarker gst={model.gst} duration={duration} scale={scale} onMoveGst={intents.onMoveGst} />

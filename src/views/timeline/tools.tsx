@@ -2,7 +2,6 @@
 
 import { Portal } from 'radix-ui';
 import { useContext, useMemo } from 'react';
-import { draw, pointerHint } from '#strings/sheet.ts';
 import * as strings from '#strings/timeline-labels.ts';
 import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
 import { extentOf } from '../../draw/timeline/axes/plane.ts';
@@ -16,8 +15,8 @@ import type { Diagram } from './use-diagram.ts';
 const TITLES = { lamport: strings.lamport, vector: strings.vectors } as const;
 
 export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
-  const { diagram, trace, protocol, window, veiled, reached, strokes, onClocks, onTrueTime } = props;
-  const { axis, outline, clock, intents, drawing } = diagram;
+  const { diagram, trace, protocol, window, veiled, reached, onClocks, onTrueTime } = props;
+  const { axis, outline, clock, intents } = diagram;
   const kinds: readonly ClockKind[] = protocol.logicalClock ? [protocol.logicalClock] : ['lamport', 'vector'];
   // A drag leaves the end of the run out, so the number of its messages is not known.
   const counted = veiled || (outline !== axis && reached < (axis?.span.to ?? 0)) ? undefined : outline;
@@ -51,7 +50,6 @@ export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
           {strings.trueTime}
         </button>
       )}
-      {strokes && <DrawSwitch {...drawing} />}
       {isZoomed && (
         <button
           type="button"
@@ -74,14 +72,6 @@ export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
           {line}
         </Portal.Root>
       );
-}
-
-function DrawSwitch({ isOn, setOn }: Diagram['drawing']) {
-  return (
-    <button type="button" aria-pressed={isOn} title={pointerHint} onClick={() => setOn(!isOn)}>
-      {draw}
-    </button>
-  );
 }
 
 /** The words under each fold open it, also by keyboard. */

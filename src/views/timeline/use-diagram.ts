@@ -17,8 +17,9 @@ import { pan } from '../../story/view/time-span.ts';
 import { useGrown } from '../ui/use-grown.ts';
 import { useSize } from '../ui/use-size.ts';
 import { useGestures } from './gestures/gestures.ts';
+import { useDrawing } from './gestures/use-drawing.ts';
+import { useStampAt } from './gestures/use-stamp-at.ts';
 import { useTargets } from './gestures/use-targets.ts';
-import { useDrawing } from './sheet/use-drawing.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import { useGeometry, usePressed } from './use-geometry.ts';
 import { useIntents } from './use-intents.ts';
@@ -50,9 +51,10 @@ export function useDiagram(props: TimelineProps) {
   const reached = Math.min(props.reached, until);
   const lit = litIn(props);
   const laidOut = { ...props, outline, rows, scale, laneArea };
-  const [drawn, drawing] = useDrawing({ ...laidOut, lit, reached, clock });
+  const [drawn, drawing] = useDrawing(laidOut);
+  const stampAt = useStampAt({ ...laidOut, lit, reached, clock });
   const pairs = props.comparesOnPress === true && clock !== undefined;
-  const targets = useTargets({ ...laidOut, pairs, until, drawing, body, segments, intents });
+  const targets = useTargets({ ...laidOut, pairs, until, stampAt, body, segments, intents });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
@@ -82,9 +84,7 @@ export function useDiagram(props: TimelineProps) {
     intents,
     onPan,
     drawn,
-    drawing,
     gestures,
-    selectEvent: targets.selectEvent,
     clock,
   };
 }

@@ -24,8 +24,6 @@ export const AXIS = 28;
 const PAIRED_LANE = 18;
 /** Below this width, the column of names is narrow, px. */
 const NARROW = 560;
-/** The height of the bar under a sheet, px. */
-const SHEET_BAR = { wide: 36, narrow: 48 } as const;
 /** The height of the line of tools under the lanes, px. */
 const TOOLS = 28;
 const LABELS = { wide: 88, narrow: 44, widest: 190, widestNarrow: 160 } as const;
@@ -55,9 +53,8 @@ export function useGeometry(
     [isAlone, faults, preparedFaults, duration],
   );
   const header = AXIS + (onAddFaultAt === undefined ? 0 : track);
-  const footer = props.hasSheetBar === true ? SHEET_BAR[form] : 0;
   const tools = useContext(ToolsPlace) === undefined && (props.onClocks || props.onTrueTime) ? TOOLS : 0;
-  const frame = header + footer + tools;
+  const frame = header + tools;
   const room = (size?.height ?? 0) - frame;
   // Two runs that are compared keep their lanes in the same order.
   const options = {
@@ -77,9 +74,7 @@ export function useGeometry(
   const { whole, ...time } = useAxis(props, { labels, width, wordSize }, clock, isPressed);
   const { axis, scale } = time;
   const { from, to } = scale.window;
-  // A sheet that is being drawn on shows all its events.
-  const outline =
-    whole && isOutlined(whole, scale.window) && props.segments !== true && !props.onTidy ? whole : undefined;
+  const outline = whole && isOutlined(whole, scale.window) && props.segments !== true ? whole : undefined;
   const next = layoutRows(lanes.length, serverCount, room, {
     ...options,
     wordSize,
@@ -92,7 +87,7 @@ export function useGeometry(
   );
   // A pair scrolls as a whole, so each of its timelines needs the height of all its lanes.
   const minHeight = other || shared ? frame + layoutRows(lanes.length, serverCount, 0, options).height : undefined;
-  return { ...time, minHeight, narrow, named, names, faults, labels, header, footer, tools, rows, outline, folds };
+  return { ...time, minHeight, narrow, named, names, faults, labels, header, tools, rows, outline, folds };
 }
 
 /** The scale and the outline: the timeline's own, or those that it is given as one of a pair. */

@@ -5,10 +5,11 @@ import { LOCALE } from '#language';
 import * as strings from '#strings/history.ts';
 import { HISTORY_MODELS, type HistoryModel } from '../../../core/check/check-history.ts';
 import { hasOwnCheck, type OwnCheck } from '../../../core/check/recorded-history.ts';
-import { excerptOf } from '../../../draw/history/history-part.ts';
+import { excerptOf, MOST_OPERATIONS } from '../../../draw/history/history-part.ts';
 import { HistoryPicture } from '../../../views/history/history-picture.tsx';
 import { OperationTable } from '../../../views/history/operation-table.tsx';
 import controls from '../../../views/ui/controls.module.css';
+import { extra } from '../../../views/ui/lazy.tsx';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
@@ -31,8 +32,7 @@ const OWN_NAMES: Readonly<Record<OwnCheck, string>> = {
   'unique-ids': strings.uniqueIds,
   kafka: strings.consistentLogs,
 };
-/** In a longer history a conflict is hard to see, so an excerpt is drawn. */
-const EXCERPT_THRESHOLD = 30;
+const SaveHistory = extra(async () => (await import('./save-history.tsx')).SaveHistory);
 const FORMATS = {
   json: strings.lightconesJson,
   edn: strings.ednAsJepsenAndPorcupine,
@@ -146,7 +146,7 @@ function Outcome() {
 }
 
 function Verdicts({ history }: { readonly history: OperationHistory }) {
-  const { status, verdicts } = useHistory();
+  const { status, verdicts, run } = useHistory();
   const { operations, format, object, notes } = history;
   // Default to the model that Jepsen and Maelstrom check for this data type.
   const isEventual = object === 'set' || (object === 'counter' && history.operations.some(({ final }) => final));
@@ -154,7 +154,7 @@ function Verdicts({ history }: { readonly history: OperationHistory }) {
   const [chosen, setChosen] = useState<number>();
   const verdict = verdicts[model];
   const excerpt = useMemo(
-    () => (operations.length > EXCERPT_THRESHOLD ? excerptOf(operations, verdict) : undefined),
+    () => (operations.length > MOST_OPERATIONS ? excerptOf(operations, verdict) : undefined),
     [operations, verdict],
   );
   const models = HISTORY_MODELS.filter((id) =>
@@ -188,6 +188,7 @@ function Verdicts({ history }: { readonly history: OperationHistory }) {
         onSelect={setChosen}
       />
       <p className={controls.hint}>{hasOwnCheck(object) ? strings.legendWithoutOrder : strings.legend}</p>
+      {verdict && operations.length > 0 && <SaveHistory name={run?.name ?? ''} {...{ operations, verdict }} />}
       <Sessions />
       <OperationTable operations={operations} verdict={verdict} chosen={chosen} timeText={timeText} />
     </>

@@ -1,21 +1,22 @@
 /** Changes the plain diagram, by changing the run's marks. */
 
-import { range } from 'd3';
 import * as strings from '#strings/diagram.ts';
 import { isSame } from '../../../core/base/is-same.ts';
-import type { Mark } from '../../../core/model/mark.ts';
+import { isDiagramMark, type Mark } from '../../../core/model/mark.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import { printDuration } from '../../../core/scenario/units.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { StrokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
 import type { Redrawing } from '../../../core/sim/strokes/strokes.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
-import { messageTest } from '../../../draw/diagram/space-time/chosen-events.ts';
-import { flightsIn } from '../../../draw/timeline/messages/flights.ts';
+import { isLong, markableFlights, spanOf, withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
+import type { Layout } from '../../../draw/diagram/space-time/layout.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';
-import { MARKED_EVENTS, type PlacedMark, placedMarks } from '../../../story/marks/placed-marks.ts';
+import { type PlacedMark, placedMarks } from '../../../story/marks/placed-marks.ts';
+import type { Addition } from '../../../views/diagram/added-marks.ts';
 import type { Sheet } from '../../../views/diagram/sheet-edits.ts';
 import { session } from '../../document/session/session.ts';
 import { draw } from '../offers/sheet-actions.ts';
@@ -23,17 +24,30 @@ import { draw } from '../offers/sheet-actions.ts';
 /** About as many messages as a slide holds. */
 export const SLIDE_MESSAGES = 16;
 
-/** Replaces the user's marks that match, in one step of undo. */
+/** Without any mark, a long run would show only its first part again. */
+export const WHOLE_RUN: Mark = { kind: 'from', at: 'start' };
+
+/** Replaces the user's marks that match, in one step of undo. The marks of a long run's first part become the user's. */
 export function replaceMarks(matches: (mark: PlacedMark) => boolean, ...added: readonly (Mark | false)[]): void {
+  const { simulation } = session.getState();
   const old = placedMarks(currentRun())
     .filter(matches)
     .map(({ written }) => written);
-  editMarks(
-    session,
-    strings.change,
-    old,
-    added.filter((mark) => mark !== false),
-  );
+  const written = simulation.scenario.marks ?? [];
+  const suggested = currentRun().scenario.marks?.filter((mark) => !written.includes(mark) && !old.includes(mark)) ?? [];
+  const marks = [...suggested, ...added.filter((mark) => mark !== false)];
+  const isBare = ![...written.filter((mark) => !old.includes(mark)), ...marks].some(isDiagramMark);
+  editMarks(session, strings.change, old, isBare && isLong(simulation) ? [WHOLE_RUN] : marks);
+}
+
+export function addTo({ dots }: Layout, { of, from, to }: Addition): void {
+  const [start, end] = [dots[from], dots[to]];
+  if (start === undefined || end === undefined) return;
+  const mark: Mark =
+    of === 'pointer'
+      ? { ...markAt('arrow', end.event), on: eventQuery(currentRun(), start.event) }
+      : { kind: 'frame', at: `${printDuration(start.at)}..${printDuration(Math.max(end.at, start.at + 1))}` };
+  replaceMarks(() => false, mark);
 }
 
 export function changeLine(line: StrokeLine, change: (line: StrokeLine) => StrokeLine): void {
@@ -62,28 +76,19 @@ export function isSpanMark({ kind }: PlacedMark): boolean {
 /** Near the end of the run, it takes the last messages. */
 export function spanFromPlayhead(): void {
   const run = currentRun();
-  const { trace } = run;
-  const choices = diagramChoices(run, { from: 0, to: run.reached });
-  const sends = range(Math.min(trace.length, MARKED_EVENTS))
-    .filter((id) => trace.kind(id) === 'send')
-    .filter(messageTest(run, choices));
-  const earlier = sends.filter((id) => trace.at(id) < session.getState().cursor).length;
-  const chosen = sends.slice(0, earlier + SLIDE_MESSAGES).slice(-SLIDE_MESSAGES);
-  const [first] = chosen;
-  const last = chosen.at(-1);
-  if (first === undefined || last === undefined) return;
-  const [flight] =
-    flightsIn(run, { from: trace.at(last), to: trace.at(last) }, SLIDE_MESSAGES, (send) => send === last) ?? [];
-  replaceMarks(isSpanMark, markAt('from', first), markAt('until', Math.max(last, flight?.end ?? last)));
+  const flights = markableFlights(run, diagramChoices(run));
+  const earlier = flights.filter(({ send }) => run.trace.at(send) < session.getState().cursor).length;
+  const chosen = flights.slice(0, earlier + SLIDE_MESSAGES).slice(-SLIDE_MESSAGES);
+  if (chosen.length > 0) replaceMarks(isSpanMark, ...spanOf(run, chosen));
 }
 
-/** On an empty sheet the diagram turns to scale, so that events stay where they are put. */
+/** On an empty sheet the diagram turns to scale, so that events stay where they are put. A history of bars needs no stamps. */
 export function drawOn({ layout }: Sheet, change: Redrawing | undefined): void {
   if (change === undefined) return;
-  if (layout.dots.length === 0) setSwitches({ isToScale: true });
+  if (layout.dots.length === 0) setSwitches({ isToScale: true, ...(change.bar && { stamps: 'none' }) });
   draw(change);
 }
 
 function currentRun(): Simulation {
-  return session.getState().simulation;
+  return withFirstPart(session.getState().simulation);
 }

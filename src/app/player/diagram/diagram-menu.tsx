@@ -2,17 +2,18 @@
 
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/diagram.ts';
+import { deleteSelected } from '#strings/sheet.ts';
 import { LINE_BREAK, labelOf } from '../../../core/model/mark.ts';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';
 import { CheckList } from '../marks/check-list.tsx';
 import { WordsField } from '../marks/words-field.tsx';
-import { BarChoice } from './bar-choice.tsx';
 import { ConcurrentEvents } from './concurrent-events.tsx';
 import css from './diagram.module.css';
 import { setSwitches } from './diagram-edits.ts';
 import { DiagramOptions } from './diagram-options.tsx';
+import { EndChoices } from './end-choices.tsx';
 import { partMenu } from './part-menus.ts';
 import { useDiagram } from './use-diagram.ts';
 
@@ -21,9 +22,10 @@ export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }
   if (part === undefined) return <DiagramOptions />;
   const menu = partMenu(diagram, part);
   if (menu === undefined) return null;
-  const { words, maxLength, save, styles, isShifted, shift } = menu;
+  const { words, maxLength, save, styles, isShifted, shift, erase } = menu;
   const actions = [
     ...menu.actions,
+    ...(erase ? [{ title: deleteSelected, press: erase }] : []),
     ...(isShifted ? [{ title: strings.putBack, press: () => shift?.(undefined) }] : []),
   ];
   const { isTex } = diagram.choices;
@@ -45,7 +47,7 @@ export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }
         {strings.tex}
       </label>
       <CheckList legend={strings.style} checks={styles} />
-      {part.of === 'dot' && <BarChoice index={part.index} />}
+      {part.of === 'dot' && <EndChoices index={part.index} />}
       <div className={controls.prompts}>
         {actions.map(({ title, press }) => (
           <button

@@ -2,32 +2,45 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/diagram.ts';
-import { isRemark } from '../../../core/model/mark.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Switches } from '../../../draw/diagram/space-time/choices.ts';
+import { needsRows, type Switches } from '../../../draw/diagram/space-time/choices.ts';
+import { phaseReaderOf } from '../../../draw/diagram/space-time/read-phases.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { type Check, CheckList } from '../marks/check-list.tsx';
 import { targetTitle } from '../marks/mark-words.ts';
-import { SetAsHomework } from '../picture/set-as-homework.tsx';
 import { isSpanMark, replaceMarks, SLIDE_MESSAGES, setLanes, setSwitches, spanFromPlayhead } from './diagram-edits.ts';
+import { SetAsHomework } from './set-as-homework.tsx';
 import { useDiagram } from './use-diagram.ts';
 
-type Flag = Exclude<keyof Switches, 'stamps'>;
+type Flag = Exclude<keyof Switches, 'stamps' | 'coloursBy' | 'dashesBy'>;
 
 export function DiagramOptions() {
-  const { run, choices, sheet } = useDiagram();
+  const { run, choices, sheet, layout } = useDiagram();
   const check = (id: Flag, title: string): Check => ({
     id,
     title,
     isOn: choices[id],
     set: (isOn) => setSwitches({ [id]: isOn }),
   });
+  const grouping = (id: 'coloursBy' | 'dashesBy') =>
+    (['sender', 'kind'] as const).map(
+      (by): Check => ({
+        id: by,
+        title: by === 'sender' ? strings.bySender : strings.byKind,
+        isOn: choices[id] === by,
+        set: (isOn) => setSwitches({ [id]: isOn ? by : 'none' }),
+      }),
+    );
+  const hasPhases = useMemo(() => phaseReaderOf(run) !== undefined, [run]);
+  const isJudged = !choices.hasVerdict || layout?.content.order || layout?.content.cuts?.length;
   const labels = [
     check('hasLetters', strings.letters),
     ...(sheet ? [] : [check('hasSteps', strings.steps)]),
     check('hasWords', strings.words),
+    ...(hasPhases ? [check('hasPhases', strings.phases)] : []),
+    ...(isJudged ? [check('hasVerdict', strings.verdict)] : []),
     check('isBlank', strings.blank),
     check('isTex', strings.tex),
   ];
@@ -41,12 +54,14 @@ export function DiagramOptions() {
   );
   const spacings = [
     ...(choices.hasRows ? [] : [check('isToScale', strings.toScale)]),
-    ...(run.scenario.marks?.some(isRemark) ? [] : [check('hasRows', strings.rows)]),
+    ...(needsRows(run) ? [] : [check('hasRows', strings.rows)]),
   ];
   const messages = useMemo(() => messageChecks(run), [run]);
   return (
     <>
       <CheckList legend={strings.labels} checks={labels} isColumn />
+      <CheckList legend={strings.colour} checks={grouping('coloursBy')} />
+      <CheckList legend={strings.dashes} checks={grouping('dashesBy')} />
       <CheckList legend={strings.lanes} checks={lanes} />
       <CheckList
         legend={strings.messages}
@@ -59,7 +74,7 @@ export function DiagramOptions() {
             {strings.fromPlayhead(SLIDE_MESSAGES)}
           </button>
         )}
-        {placedMarks(run).some(isSpanMark) && (
+        {(choices.from > 0 || choices.to < run.reached) && (
           <button type="button" className={controls.button} onClick={() => replaceMarks(isSpanMark)}>
             {strings.wholeRun}
           </button>

@@ -1,4 +1,4 @@
-/** What the menu of a diagram's lane, event or arrow offers. */
+/** What the menu of a diagram's lane, event, message, frame or own arrow offers. */
 
 import * as strings from '#strings/diagram.ts';
 import { addEvent, deleteSelected } from '#strings/sheet.ts';
@@ -36,6 +36,8 @@ export interface PartMenu {
   readonly styles: readonly Check[];
   /** Each closes the menu. */
   readonly actions: readonly Action[];
+  /** Deletes what the author has drawn. */
+  readonly erase?: (() => void) | undefined;
 }
 
 export interface Action {
@@ -58,12 +60,27 @@ const STYLE_TITLES = {
 export function partMenu(diagram: ShownDiagram, { of, index }: DiagramPart): PartMenu | undefined {
   const { layout, choices } = diagram;
   const [process, dot, arrow] = [choices.lanes[index], layout?.dots[index], layout?.arrows[index]];
+  if (of === 'frame' || of === 'pointer') return markMenu(layout?.[of === 'frame' ? 'remarks' : 'pointers'][index]);
   if (of === 'lane') return process === undefined ? undefined : laneMenu(diagram, process, index);
   return of === 'dot' ? dot && dotMenu(diagram, dot) : arrow && arrowMenu(diagram, arrow);
 }
 
+function markMenu(part: { readonly words: Words; readonly mark?: Mark } | undefined): PartMenu | undefined {
+  if (part?.mark === undefined) return undefined;
+  const { text: _, ...bare } = part.mark;
+  const isIt = ({ written }: PlacedMark) => isSame(written, part.mark);
+  return {
+    words: part.words,
+    maxLength: bare.kind === 'arrow' ? MAX_MARK_LENGTHS.arrow : MAX_WORDS_LENGTH,
+    save: (text) => replaceMarks(isIt, text === '' ? bare : { ...bare, text }),
+    styles: [],
+    actions: [],
+    erase: () => replaceMarks(isIt),
+  };
+}
+
 function laneMenu(
-  { run, layout, sheet, choices: { lanes, isDown } }: ShownDiagram,
+  { run, layout, sheet, choices: { lanes } }: ShownDiagram,
   process: ProcessId,
   lane: number,
 ): PartMenu {
@@ -80,8 +97,8 @@ function laneMenu(
         ? replaceMarks(({ written }) => isSame(written, label), text !== '' && { ...label, text })
         : renameProcess(session, process, text, strings.change),
     actions: [
-      move(isDown ? strings.moveLeft : strings.moveUp, lane - 1),
-      move(isDown ? strings.moveRight : strings.moveDown, lane + 1),
+      move(layout?.isUpright ? strings.moveLeft : strings.moveUp, lane - 1),
+      move(layout?.isUpright ? strings.moveRight : strings.moveDown, lane + 1),
       others.length > 0 ? { title: strings.hide, press: () => setLanes(others) } : [],
       sheet ? { title: addEvent, press: () => drawOn(sheet, addedTo(sheet, lane)) } : [],
     ].flat(),
@@ -119,8 +136,8 @@ function dotMenu(diagram: ShownDiagram, dot: Dot): PartMenu {
       bound(strings.startHere, 'from'),
       bound(strings.endHere, 'until'),
       ...crash(diagram, dot),
-      ...deletion(erased),
     ],
+    erase: deletion(erased),
   };
 }
 
@@ -132,9 +149,10 @@ function arrowMenu({ run, sheet }: ShownDiagram, arrow: Arrow): PartMenu {
     actions: [
       ...loss(run, arrow),
       ...(erased.length > 0
-        ? deletion(erased)
+        ? []
         : [{ title: strings.hide, press: () => replaceMarks(() => false, markAt('omit', send)) }]),
     ],
+    erase: deletion(erased),
   };
 }
 
@@ -181,8 +199,8 @@ function labelling(
   };
 }
 
-function deletion(erased: readonly number[]): readonly Action[] {
-  return erased.length > 0 ? [{ title: deleteSelected, press: () => draw({ erased }) }] : [];
+function deletion(erased: readonly number[]): PartMenu['erase'] {
+  return erased.length > 0 ? () => draw({ erased }) : undefined;
 }
 
 /** Only a loss by `drop` can be taken back here. */

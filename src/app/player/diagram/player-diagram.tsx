@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import * as strings from '#strings/diagram.ts';
 import { concurrentDots } from '../../../draw/diagram/space-time/concurrent-dots.ts';
 import { drawLaneNames } from '../../../draw/diagram/space-time/draw-layout.ts';
+import { drawnText } from '../../../story/drawn/tell-drawn.ts';
 import { DiagramEditor, placeOfTime } from '../../../views/diagram/diagram-editor.tsx';
 import { FittedDrawing } from '../../../views/diagram/fitted-drawing.tsx';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
@@ -17,10 +18,10 @@ import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import { session, useCursor, useSession } from '../../document/session/session.ts';
 import { openPopover, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
-import { SheetOrders } from '../picture/sheet-orders.tsx';
 import styles from './diagram.module.css';
-import { drawOn, SLIDE_MESSAGES, setSwitches, spanFromPlayhead } from './diagram-edits.ts';
+import { addTo, drawOn, SLIDE_MESSAGES, setSwitches, spanFromPlayhead } from './diagram-edits.ts';
 import { partMenu } from './part-menus.ts';
+import { SpanSlider } from './span-slider.tsx';
 import { useDiagram } from './use-diagram.ts';
 
 const BranchChoices = extra(async () => (await import('./branch-choices.tsx')).BranchChoices);
@@ -30,13 +31,24 @@ export function PlayerDiagram() {
   return (
     <div className={styles.view}>
       <Picture />
-      {sheet && (
-        <div className={styles.orders}>
-          {choices.hasRows && run.scenario.notes !== '' && <BranchChoices />}
-          <SheetOrders />
-        </div>
-      )}
+      {!sheet && <SpanSlider />}
+      <div className={styles.below} data-sheet={sheet && ''}>
+        {sheet && choices.hasRows && run.scenario.notes !== '' && <BranchChoices />}
+        <Verdict />
+      </div>
     </div>
+  );
+}
+
+function Verdict() {
+  const { run, choices } = useDiagram();
+  const text = useMemo(() => drawnText(run, choices), [run, choices]);
+  // It speaks of the whole run, which a question or a presenter hides.
+  if (useVeil() !== undefined || text === undefined) return null;
+  return (
+    <p role="status" data-drawn-verdict>
+      {text}
+    </p>
   );
 }
 
@@ -71,6 +83,8 @@ function Picture() {
       hasMenu={target !== undefined}
       onOpen={openMenu}
       onShift={(part, by) => partMenu(diagram, part)?.shift?.(by)}
+      onAdd={(addition) => addTo(layout, addition)}
+      onErase={(part) => partMenu(diagram, part)?.erase?.()}
       onDraw={(change) => sheet && drawOn(sheet, change)}
     />
   );
@@ -84,6 +98,7 @@ function openMenu({ of, index }: DiagramPart, anchor: Anchor): void {
 const DIRECTIONS = [
   { id: 'sideways', title: strings.sideways },
   { id: 'down', title: strings.down },
+  { id: 'up', title: strings.up },
 ] as const;
 const STAMPS = [
   { id: 'none', title: strings.noStamps },
@@ -105,8 +120,8 @@ export function DiagramBar() {
           <RadioButtons
             name={strings.time}
             choices={DIRECTIONS}
-            value={choices.isDown ? 'down' : 'sideways'}
-            onChoose={(id) => setSwitches({ isDown: id === 'down' })}
+            value={choices.isDown ? 'down' : choices.isUp ? 'up' : 'sideways'}
+            onChoose={(id) => setSwitches({ isDown: id === 'down', isUp: id === 'up' })}
           />
           <RadioButtons
             name={strings.stamps}

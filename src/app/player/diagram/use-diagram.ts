@@ -3,6 +3,7 @@
 import { useRef } from 'react';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
+import { withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import { type RunDiagram, runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';
 import { isStopped } from '../../../store/session.ts';
 import type { Sheet } from '../../../views/diagram/sheet-edits.ts';
@@ -25,11 +26,12 @@ export function useDiagram(): ShownDiagram {
   if (!isGrowing || opening !== shown.current.opening || run.reached >= shown.current.run.reached)
     shown.current = { run, opening };
   const diagram = known.get(shown.current.run) ?? diagramOf(shown.current.run);
-  known.set(diagram.run, diagram);
+  known.set(shown.current.run, diagram);
   return diagram;
 }
 
-function diagramOf(run: Simulation): ShownDiagram {
+function diagramOf(computed: Simulation): ShownDiagram {
+  const run = withFirstPart(computed);
   const isSheet = run.protocol.logicalClock !== undefined;
   const diagram = runDiagram(run, {}, isSheet);
   const { layout, choices } = diagram;

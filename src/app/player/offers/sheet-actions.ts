@@ -1,4 +1,4 @@
-/** Applies what the user draws on the timeline to the session. */
+/** Applies what the user draws to the session. */
 
 import * as strings from '#strings/sheet.ts';
 import { holdAt } from '../../../core/hand/play.ts';
@@ -9,13 +9,11 @@ import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../../core
 import { redraw } from '../../../store/redraw.ts';
 import { excludedFault } from '../../../story/excluded-fault.ts';
 import { nameOf } from '../../../story/names.ts';
-import { shownWindow } from '../../../story/view/view.ts';
 import { session } from '../../document/session/session.ts';
 import { prompt } from './fault-actions.ts';
 
 export function draw(change: Redrawing): void {
-  const state = session.getState();
-  const { simulation: run } = state;
+  const run = session.getState().simulation;
   const { stroke } = change;
   if (stroke !== undefined) {
     if (run.protocol.logicalClock === undefined || holdAt(run.scenario, stroke.from.at)) return promptFor(run, stroke);
@@ -25,23 +23,14 @@ export function draw(change: Redrawing): void {
   const excluded = excludedFault(scenario, run.protocol);
   if (excluded !== undefined) return session.tell(excluded.reason);
   session.play(false);
-  // The axis stays as it is. The selection cannot, because the edit renumbers events.
-  session.setState({ isAxisKept: true, selection: undefined, comparing: undefined, hover: undefined });
-  const window = shownWindow(state);
-  session.setWindow(window);
+  // The edit renumbers events.
+  session.setState({ selection: undefined, comparing: undefined, hover: undefined });
   session.edit(() => scenario, labelOf(run, change), { isExact: true });
   if (stroke === undefined || isSameScenario(session.getState().simulation.scenario, run.scenario)) return;
   // The sentence tells what was drawn. A notice would cover the last lane.
   session.setState({ notice: undefined });
-  session.seek(Math.min((stroke.to ?? stroke.from).at, Math.floor(window.to)));
-  session.setWindow(window);
+  session.seek((stroke.to ?? stroke.from).at);
   if (isHeldBack(run, change)) session.tell(strings.keepsOrder);
-}
-
-/** Lays out the axis anew for what was drawn. */
-export function tidy(): void {
-  session.setState({ isAxisKept: false, isTrueTime: false });
-  session.setWindow(undefined);
 }
 
 /** Only starts the action. The network, or the user's next moves, decide when its message arrives. */

@@ -3,7 +3,6 @@
 import { useMemo } from 'react';
 import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { firstRolesOf } from '../../../draw/timeline/lanes/first-roles.ts';
 import { captionerOf } from '../../../draw/timeline/messages/captions.ts';
 import type { Spotlight } from '../../../draw/timeline/moment/spotlight.ts';
@@ -15,7 +14,7 @@ import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
-import { showsRun, useOpen } from '../../document/open/open.ts';
+import { useOpen } from '../../document/open/open.ts';
 import {
   playhead,
   session,
@@ -28,12 +27,10 @@ import {
 } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../../document/session/ui.ts';
 import { useFindings } from '../../document/session/use-findings.ts';
-import { forbidsLookingAhead, hidesEvents, isQuestioned, useVeil } from '../../document/session/veil.ts';
+import { hidesEvents, isQuestioned, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
-import { draw, tidy } from '../offers/sheet-actions.ts';
+import { draw } from '../offers/sheet-actions.ts';
 import type { PairedProps } from './run-pair.tsx';
-import { SetAsHomework } from './set-as-homework.tsx';
-import { WithOrders } from './sheet-orders.tsx';
 import { useSpotlight } from './use-spotlight.ts';
 import { useTrackRequests } from './use-track-requests.ts';
 
@@ -67,9 +64,8 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const isPresented = useOpen((state) => state.isPresenting);
   // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
   const isHeld = useIsHeld() && !isBare;
-  const sheet = useSheet(simulation, !isBare && !isHeld && !path);
   const requests = useTrackRequests(simulation);
-  const timeline = (
+  return (
     <Timeline
       key={opening}
       {...paired}
@@ -100,14 +96,8 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
       onRemoveFault={dropFault}
       onAddFaultAt={isBare || isHeld || isPresented ? undefined : offerFaultAt}
       onDraw={draw}
-      {...sheet}
       onMoveGst={moveGst}
     />
-  );
-  return protocol.logicalClock && !paired.other ? (
-    <WithOrders isShown={sheet.strokes !== undefined}>{timeline}</WithOrders>
-  ) : (
-    timeline
   );
 }
 
@@ -118,7 +108,7 @@ function useFolding(run: Simulation, path: Spotlight | undefined): Folding | und
   const isFolded = useSession(({ isTrueTime }) => !isTrueTime) && !isPicking;
   const ofPath = useMemo(() => path && { ...path.span, moments: [] }, [path]);
   const chapter = useSession((state) => ofPath ?? chapterOf(run, state.chapter));
-  const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);
+  const isHeld = useSession(({ dragBase }) => dragBase !== undefined);
   // Moves and drawings are made to the right of the playhead, so they need its room.
   const foldsFuture = hidesEvents(veil) && veil !== 'move' && !(veil === 'presenter' && run.protocol.logicalClock);
   // The axis must not move when a hidden result is shown.
@@ -145,24 +135,6 @@ function select(selection: Selection): void {
 
 function reportAxis(axis: FoldedAxis | undefined): void {
   session.setState({ axis });
-}
-
-const SHEET_TOOLS = <SetAsHomework />;
-
-/** The timeline of a logical clock is a sheet to draw on, unless a question is open or it is only a picture. */
-function useSheet(simulation: Simulation, isEditable: boolean) {
-  const isSheet = !forbidsLookingAhead(useVeil()) && isEditable && simulation.protocol.logicalClock !== undefined;
-  const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
-  const isForked = useSession((state) => state.reference !== undefined);
-  const isUntidy = useSession((state) => state.isAxisKept);
-  const isPresented = useOpen((state) => state.isPresenting);
-  const isWorkbench = useOpen(showsRun) && !isPresented;
-  return {
-    strokes,
-    sheetTools: SHEET_TOOLS,
-    hasSheetBar: isSheet && isWorkbench && !isForked,
-    onTidy: isUntidy ? tidy : undefined,
-  };
 }
 
 function chooseClocks(clocks: ClockKind | 'none'): void {

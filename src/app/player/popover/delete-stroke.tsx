@@ -2,11 +2,11 @@
 import * as strings from '#strings/sheet.ts';
 import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import type { Target } from '../../../story/view/selection.ts';
-import { selectedStroke } from '../../../views/timeline/sheet/selected-stroke.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { draw } from '../offers/sheet-actions.ts';
+import { selectedStroke } from './selected-stroke.ts';
 
 export function DeleteStroke({ target }: { readonly target: Target }) {
   const run = useSimulation();

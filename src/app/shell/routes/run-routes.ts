@@ -9,7 +9,7 @@ import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';
 import { originOf } from '../../../story/origin.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { mayHaveRuns } from '../../base/browser/storage.ts';
-import { BLANK_SHEET, firstRun, openGalleryRun } from '../../document/catalog/gallery-runs.ts';
+import { firstRun, openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { WORKBENCH_ADDRESS } from '../../document/navigation/open-run.ts';
 import type { Entry } from '../../document/open/current-run.ts';
 import { getOpen } from '../../document/open/open.ts';
@@ -117,7 +117,7 @@ export function openGalleryPath(text: string, hash: string): Page {
   if (view.moment !== undefined) openAtMoment(view.moment, run.shows);
   else if (view.at === undefined) startUnlessPresenting(run.shows);
   useUi.setState(({ tab }) => ({
-    pane: name === BLANK_SHEET ? 'timeline' : undefined,
+    pane: undefined,
     figure: run.view,
     tab: isWriting ? tab : 'guide',
   }));

@@ -13,7 +13,7 @@ interface SheetLinkProps {
 export function SheetLink({ protocol, runs, borrowed, className }: SheetLinkProps) {
   if (!borrowed && !runs.some(({ path }) => path === BLANK_SHEET)) return null;
   return (
-    <a className={className} href={borrowed ? `#/${borrowed}` : `#/${protocol}/${BLANK_SHEET}~view=diagram`}>
+    <a className={className} href={`#/${borrowed ?? `${protocol}/${BLANK_SHEET}`}`}>
       {strings.drawYourOwn}
     </a>
   );

@@ -41,7 +41,7 @@ export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDow
   const svg = maker('svg');
   const ofDiagram = [
     { label: 'TikZ', make: maker('tex') },
-    { label: 'PowerPoint', make: shared && (() => deckOf(shared)) },
+    { label: 'PowerPoint', make: shared && (() => deckOf(shared.picture)) },
   ];
   const downloads = [
     { label: 'SVG', make: svg },
@@ -72,7 +72,7 @@ export async function fileOf(
   return [new Blob([bytes], { type: TYPES[format] }), format, warning];
 }
 
-async function deckOf({ picture }: SharedPicture): Promise<MadeFile> {
+export async function deckOf(picture: PictureFile): Promise<MadeFile> {
   const { diagramDeck } = await import('../../../media/pptx.ts');
   return [await diagramDeck(picture), 'pptx'];
 }

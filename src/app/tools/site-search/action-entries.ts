@@ -51,7 +51,7 @@ export function actionEntries({ runCommand, share }: Actions): readonly Entry[] 
       about: strings.usesTheOpenRun,
       related: SHARE_CONTEXT,
     })),
-    { ...action('diagram', drawYourOwn, '#/vector/blank-sheet~view=diagram'), words: searchWords },
+    { ...action('diagram', drawYourOwn, '#/vector/blank-sheet'), words: searchWords },
     action('courses', shellStrings.courses, '#/courses'),
     action('failures', shellStrings.famousFailures, '#/failures'),
     { ...action('gossip-glomers', gossipGlomers, '#/gossip-glomers'), words: GLOMERS_WORDS },

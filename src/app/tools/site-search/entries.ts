@@ -19,6 +19,7 @@ import { ourCourses } from '../../../teach/course/our-courses.ts';
 import { practiceAddress } from '../../../teach/practice/addresses.ts';
 import type { BuiltInScenario } from '../../document/catalog/built-in-scenario.ts';
 import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
+import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
 import { TEMPLATES } from '../../document/catalog/templates/templates.ts';
 import { topicAddress } from '../../document/open/trail.ts';
@@ -109,7 +110,8 @@ function protocolEntries({ id, title: of, runs, listing, flaws, claims, summary 
       .filter(({ protocol }) => protocol === id)
       .map(({ name, title, source }) => entry('lesson', name.slice(id.length + 1), title, source, `#/lesson/${name}`)),
     ...runs
-      .filter(({ repeats }) => repeats === undefined)
+      // One action stands for all blank sheets.
+      .filter(({ path, repeats }) => repeats === undefined && !path.startsWith(BLANK_SHEET))
       .map(({ path, title, look }) => entry('run', path, title, look, `#/${id}/${path}`)),
     ...questionsOf(id).map((one) => ({ ...entry('question', one.id, one.title, '', addressOf(one)), words: one.id })),
     ...readyPlots

@@ -26,6 +26,7 @@ const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> =
   lanes: ['text'],
   style: ['text'],
   bar: ['on'],
+  arrow: ['on'],
   aside: ['text'],
   shift: ['text'],
 };

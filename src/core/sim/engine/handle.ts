@@ -84,6 +84,16 @@ export function engineOf({ [ENGINE]: engine }: Simulation & { readonly [ENGINE]?
   return engine;
 }
 
+/** The same run under a scenario that gives the same trace, such as one with other marks. */
+export function withScenario(
+  simulation: Simulation,
+  scenario: Scenario,
+  engine: Engine = engineOf(simulation),
+): Simulation {
+  const live = { state: engine.live.state, steps: -1 };
+  return withEngine({ ...simulation, scenario }, { ...engine, live, replay: {}, furthest: {} });
+}
+
 export function createHandle(
   state: SimulationState,
   trace: Trace,

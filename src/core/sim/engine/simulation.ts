@@ -21,7 +21,7 @@ import {
   restoreClocks,
   type Simulation,
   stateAtEnd,
-  withEngine,
+  withScenario,
 } from './handle.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
 import { KEYFRAME_WORK, keyframeCost, nextCheckpointWork, workOf } from './keyframe-spacing.ts';
@@ -201,16 +201,8 @@ export function rewind(
   const engine = { ...engineOf(simulation), fixedSpacing };
   const difference = firstDifference(simulation, scenario);
   const same = Math.min(difference - 1, simulation.reached);
-  if (difference === Number.POSITIVE_INFINITY) {
-    const live = { state: engine.live.state, steps: -1 };
-    return [
-      withEngine(
-        { ...simulation, scenario: unresolved(scenario, simulation.scenario) },
-        { ...engine, live, replay: {}, furthest: {} },
-      ),
-      same,
-    ];
-  }
+  if (difference === Number.POSITIVE_INFINITY)
+    return [withScenario(simulation, unresolved(scenario, simulation.scenario), engine), same];
   const kept = lastCheckpoint(engine, ({ now }) => now < difference);
   if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing, undefined, engine.family), -1];
   const { keyframe, findings, memories, scenario: past } = engine.checkpoints[kept] as Checkpoint;

@@ -54,6 +54,12 @@ export function stepAside(labels: readonly Piece[], board: Board): boolean {
   return haveMoved;
 }
 
+/** Moves the labels that are in the way of something new, if all of them can. */
+export function stepAsideFor(added: Board, board: Board): void {
+  const inTheWay = board.pieces.filter(({ box, places }) => places && !isFree(added, box));
+  stepAside(inTheWay, { pieces: [...board.pieces, ...added.pieces], lines: [...board.lines, ...added.lines] });
+}
+
 /** Beside a second dot, a label could be taken for that one's. */
 function dotsBeside(label: Box, { pieces }: Board): number {
   const around = padded(label, GAP);

@@ -10,8 +10,12 @@ import { diagramWords } from '../../../story/marks/diagram-labels.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 
+/** Which messages share a colour, or a kind of dashes. */
+export type Grouping = 'none' | 'sender' | 'kind';
+
 export interface Switches {
   readonly isDown: boolean;
+  readonly isUp: boolean;
   readonly isToScale: boolean;
   readonly hasRows: boolean;
   readonly stamps: ClockKind | 'none';
@@ -22,10 +26,16 @@ export interface Switches {
   readonly hasRoutine: boolean;
   readonly isTex: boolean;
   readonly hasTitle: boolean;
+  readonly hasPhases: boolean;
+  readonly hasVerdict: boolean;
+  readonly coloursBy: Grouping;
+  readonly dashesBy: Grouping;
 }
 
 export interface DiagramChoices extends Switches, TimeSpan {
   readonly lanes: readonly ProcessId[];
+  /** Types of message. */
+  readonly omitted: readonly string[];
 }
 
 export function diagramChoices(run: Simulation, overrides: Partial<DiagramChoices> = {}): DiagramChoices {
@@ -36,12 +46,14 @@ export function diagramChoices(run: Simulation, overrides: Partial<DiagramChoice
     from: last('from')?.at ?? 0,
     to: last('until')?.at ?? run.reached,
     lanes: lanesOf(run, last('lanes')?.text),
+    omitted: placedMarks(run).flatMap(({ kind, text }) => (kind === 'omit' && text) || []),
     ...overrides,
   };
   const stamps = chosen.isBlank && chosen.stamps === 'none' ? (run.protocol.logicalClock ?? 'lamport') : chosen.stamps;
   return {
     ...chosen,
     stamps,
+    isDown: chosen.isDown && !chosen.isUp,
     isToScale: chosen.isToScale && !chosen.hasRows,
     to: Math.max(chosen.from, Math.min(chosen.to, run.reached)),
   };
@@ -55,12 +67,13 @@ export function switchesText(run: Simulation, switches: Switches): string {
     .join(' ');
 }
 
-function usualSwitches({ scenario, protocol: { logicalClock } }: Simulation): Switches {
+function usualSwitches(run: Simulation): Switches {
+  const { logicalClock } = run.protocol;
   return {
     isDown: false,
+    isUp: false,
     isToScale: false,
-    // Only rows have room for remarks.
-    hasRows: scenario.marks?.some(isRemark) ?? false,
+    hasRows: needsRows(run),
     stamps: logicalClock ?? 'none',
     isBlank: false,
     hasLetters: false,
@@ -70,7 +83,17 @@ function usualSwitches({ scenario, protocol: { logicalClock } }: Simulation): Sw
     hasRoutine: false,
     isTex: false,
     hasTitle: false,
+    hasPhases: false,
+    hasVerdict: true,
+    coloursBy: 'none',
+    dashesBy: 'none',
   };
+}
+
+/** Only rows have room for asides and dividers. An imported sequence diagram, which has notes, keeps them for its frames too. */
+export function needsRows({ scenario: { marks = [], notes }, protocol }: Simulation): boolean {
+  const isImported = notes !== '' && protocol.logicalClock !== undefined;
+  return marks.some((mark) => isRemark(mark) && (mark.kind !== 'frame' || isImported));
 }
 
 /** By default, clients come first, and a process that is hidden in all views from the start has no lane. */

@@ -2,11 +2,10 @@
 
 import * as strings from '#strings/diagram.ts';
 import { own } from '../../../core/base/own.ts';
-import { isStamp } from '../../../core/model/trace/logical-clock.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
-import { AT_ONCE } from '../../../core/sim/strokes/strokes.ts';
+import { isOwnStamp, type Joined, joinsDot } from '../../../story/drawn/dots.ts';
 import { leadingRole } from '../../../story/leading-role.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { isRoutine } from '../../../story/notable.ts';
@@ -18,21 +17,20 @@ import type { DiagramChoices } from './choices.ts';
 export const MAX_MESSAGES = 200;
 export const MAX_EVENTS = 600;
 
-/** The events of one dot. */
-export type Joined = readonly [EventId, ...EventId[]];
-
 const STATUS_WORDS = { crash: strings.crash, restart: strings.restart, pause: strings.pause, resume: strings.resume };
 
 /** Whether a send is within the span, between shown lanes, and of a chosen kind. */
-export function messageTest(run: Simulation, { lanes, from, hasRoutine }: DiagramChoices): (send: EventId) => boolean {
+export function messageTest(run: Simulation, choices: DiagramChoices): (send: EventId) => boolean {
   const { trace } = run;
-  const omitted = placedMarks(run).filter(({ kind }) => kind === 'omit');
+  const { lanes, from, omitted, hasRoutine } = choices;
+  const singles = placedMarks(run).flatMap(({ kind, text, event }) => (kind === 'omit' && !text ? event : []));
   const isShown = trace.lanes.map((id) => lanes.includes(id));
   const showsRoutine = hasRoutine || hasOnlyRoutine(run);
   return (send) =>
     trace.at(send) >= from &&
     [trace.from(send), trace.to(send)].every((lane) => isShown[lane]) &&
-    !omitted.some(({ event, text }) => (text ? text === trace.word(send) : event === send)) &&
+    !omitted.includes(trace.word(send)) &&
+    !singles.includes(send) &&
     (showsRoutine || !isRoutine(run, send));
 }
 
@@ -51,7 +49,7 @@ export function chosenFlights(run: Simulation, choices: DiagramChoices): readonl
   );
 }
 
-/** A dot has what a process does at one instant, up to its next receipt. undefined: too many. */
+/** undefined: too many. */
 export function joinedEvents(
   run: Simulation,
   choices: DiagramChoices,
@@ -69,7 +67,7 @@ export function joinedEvents(
     if (trace.kind(id) === 'receive') open.delete(lane);
     if (!isDrawn(id)) continue;
     const dot = open.get(lane);
-    if (dot !== undefined && joinsDot(run, id, { dot, splitsReplies })) dot.push(id);
+    if (dot !== undefined && joinsDot(run, id, dot, splitsReplies)) dot.push(id);
     else {
       const next: [EventId] = [id];
       open.set(lane, next);
@@ -95,29 +93,9 @@ function eventTest(run: Simulation, choices: DiagramChoices, flights: readonly F
   };
 }
 
-/** Whether an event belongs to the latest dot of its lane. */
-function joinsDot(
-  run: Simulation,
-  id: EventId,
-  { dot, splitsReplies }: { readonly dot: Joined; readonly splitsReplies: boolean },
-): boolean {
-  const { trace, protocol } = run;
-  const followsReceipt = trace.kind(dot[0]) === 'receive';
-  const delay = trace.at(id) - trace.at(dot[0]);
-  // A reply that the user has drawn comes just after its receipt.
-  if (delay === AT_ONCE)
-    return followsReceipt && !splitsReplies && protocol.logicalClock !== undefined && trace.kind(id) !== 'crash';
-  const isSecondStamp = isOwnStamp(run, id) && dot.some((other) => isOwnStamp(run, other));
-  const isSplitReply = splitsReplies && followsReceipt && trace.kind(id) === 'send';
-  return delay === 0 && !isSecondStamp && !isSplitReply;
-}
-
-function isOwnStamp({ trace, protocol }: Simulation, id: EventId): boolean {
-  return protocol.logicalClock !== undefined && isStamp(trace, id);
-}
-
 /** Crashes and pauses always have words. Steps are those that the timeline writes, and the taking of a leading role. */
 export function stepWords({ trace, protocol }: Simulation, id: EventId, hasSteps: boolean): string | undefined {
+  if (trace.kind(id) === 'restart' && trace.word(id) === 'wiped') return strings.restartWithoutDisk;
   if (trace.kind(id) !== 'step') return own(STATUS_WORDS, trace.kind(id));
   if (!hasSteps || isTransportStep(trace, id)) return undefined;
   if (trace.word(id) !== 'role' || trace.at(id) === 0) return stepLabelOf(trace, protocol, id)?.text;

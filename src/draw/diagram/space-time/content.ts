@@ -7,6 +7,7 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Styled, Words } from '../../../story/marks/diagram-labels.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Hue } from '../../colors.ts';
+import type { Wall } from '../../timeline/faults/walls.ts';
 import type { Ending } from '../../timeline/messages/endings.ts';
 
 export interface Content {
@@ -19,6 +20,37 @@ export interface Content {
   readonly outages: readonly (TimeSpan & { readonly lane: number })[];
   readonly span: TimeSpan;
   readonly remarks?: readonly Remark[];
+  readonly pointers?: readonly Pointer[];
+  /** Partitions. Their sides have the diagram's lanes, in order. */
+  readonly walls?: readonly Wall[];
+  readonly cuts?: readonly DrawnCut[];
+  readonly order?: DrawnOrder | undefined;
+}
+
+/** An author's arrow from dot to dot that is not a message. */
+export interface Pointer {
+  readonly from: number;
+  readonly to: number;
+  readonly words: Words;
+  readonly mark: Mark;
+}
+
+export interface DrawnCut {
+  /** It is complete at this time. */
+  readonly at: TrueTime;
+  readonly name: string | undefined;
+  /** For each lane that it crosses, the dot that it passes behind or through. −1: it passes before all. */
+  readonly places: readonly ({ readonly dot: number; readonly isThrough: boolean } | undefined)[];
+  /** The arrows that are highlighted where they cross it. */
+  readonly forward: readonly number[];
+  readonly backward: readonly number[];
+}
+
+/** The verdict on bars, which are named by their first dots. */
+export interface DrawnOrder {
+  /** In the order in which they take effect. */
+  readonly points: readonly number[];
+  readonly conflict: readonly number[];
 }
 
 /** An aside, a divider or a frame. It is no event. */
@@ -27,6 +59,8 @@ export interface Remark extends TimeSpan {
   readonly words: Words;
   /** The first and the last that it covers. */
   readonly lanes: readonly [number, number];
+  /** The frame of a phase has none. */
+  readonly mark?: Mark;
 }
 
 export type { Words };
@@ -74,9 +108,15 @@ export interface Arrow extends Styled {
   readonly ending: Ending;
   readonly endsAt: TrueTime;
   readonly words?: Words | undefined;
+  /** Those of its group. Its own style overrules them. */
+  readonly hue?: Hue | undefined;
+  readonly dash?: string | undefined;
 }
 
-/** An arrow without a colour has that of its send. */
+export const DASHED = '6 5';
+
+/** An arrow without a colour has that of its send, unless that is the colour of a bar. */
 export function arrowHue({ dots }: Content, arrow: Arrow): Hue | undefined {
-  return hueOf(arrow) ?? hueOf(dots[arrow.from] ?? {});
+  const send = dots[arrow.from];
+  return hueOf(arrow) ?? (send && send.barTo === undefined ? hueOf(send) : undefined) ?? arrow.hue;
 }

@@ -2,24 +2,26 @@
 
 import { pairs } from 'd3';
 import * as strings from '#strings/diagram.ts';
-import { boundsOf, padded } from '../../../core/base/geometry.ts';
+import { type Box, boundsOf, type Point, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
-import { type Color, soft } from '../../colors.ts';
+import type { Color } from '../../colors.ts';
 import { type Drawing, layer } from '../../drawing.ts';
 import { drawArrow, drawCross } from '../../scene/elements/arrow.ts';
 import { circle, line, rect, type Shape } from '../../shapes.ts';
 import { passesThrough, type Segment, trackThrough, upTo } from '../../track.ts';
-import { arrowHue, hueOf } from './content.ts';
-import { drawCuts } from './draw-cuts.ts';
+import { arrowHue, DASHED, hueOf } from './content.ts';
+import { drawBars } from './draw-bars.ts';
+import { cutPoints, drawCrossings, drawCuts } from './draw-cuts.ts';
 import type { Layout } from './layout.ts';
 import { drawRemark } from './rows/remarks.ts';
 
 const DOT_RADIUS = 3.5;
 const NAMES_MARGIN = 5;
-const BAR_RADIUS = 6;
 const LANE = { stroke: 'muted', strokeWidth: 1.1 } as const;
 const ARROW_WIDTH = 1.5;
-const DASHES = { chosen: '6 5', underWay: '1 4', outage: '2 6' };
+const POINTER_WIDTH = 2;
+const FENCE = { stroke: 'fault', strokeWidth: 1.5, dash: DASHED } as const;
+const DASHES = { underWay: '1 4', outage: '2 6' };
 /** How much is drawn of a message that ends later. */
 const UNDER_WAY = 0.6;
 
@@ -27,18 +29,31 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
   const { bounds, content, lanes, title } = layout;
   const dots = layout.dots.filter(({ at }) => at <= until);
   const arrows = layout.arrows.filter(({ from }) => from < dots.length);
-  const lines = [...lanes.map(({ ends }) => ends), ...layout.arrows.map(({ points }) => points)];
+  const [remarks, fences] = [
+    layout.remarks.filter(({ from }) => from <= until),
+    layout.fences.filter(({ from }) => from <= until),
+  ];
+  const pointers = layout.pointers.filter(({ from, to }) => Math.max(from, to) < dots.length);
+  const labelled = [...dots, ...arrows, ...fences, ...pointers];
+  const overlaid = overlaidLines(layout);
+  const lines = [...lanes.map(({ ends }) => ends), ...layout.arrows.map(({ points }) => points), ...overlaid];
+  const backings = (parts: typeof labelled, crossing: typeof overlaid) =>
+    parts.flatMap(({ label }) =>
+      label && crossing.some((one) => passesThrough(one, label.box)) ? rect(label.box, 0, { fill: 'surface' }) : [],
+    );
   const shapes = [
+    ...drawCrossings(layout, until),
     ...lanes.flatMap(({ ends }, lane) => drawLane(layout, lane, ends, until)),
-    ...dots.flatMap((dot) => drawBar(layout, dot)),
+    ...drawBars(layout, dots.length),
+    ...fences.map(({ box }) => line(outlineOf(box), FENCE)),
     ...arrows.flatMap((arrow) => drawMessage(arrow, arrowHue(content, arrow) ?? 'ink', until)),
+    ...pointers.flatMap(({ points }) => drawArrow(points, 'accent', { strokeWidth: POINTER_WIDTH })),
     ...drawCuts(layout, until),
-    ...layout.remarks.flatMap((remark) => (remark.from <= until ? drawRemark(remark, layout.isDown) : [])),
+    ...remarks.flatMap((remark) => drawRemark(remark, layout.isUpright)),
     ...dots.map(drawDot),
-    ...arrows.flatMap(({ label }) =>
-      label && lines.some((one) => passesThrough(one, label.box)) ? rect(label.box, 0, { fill: 'surface' }) : [],
-    ),
-    ...[...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.draw(label.box) ?? []),
+    ...backings(dots, overlaid),
+    ...backings(labelled.slice(dots.length), lines),
+    ...[...lanes, ...labelled].flatMap(({ label }) => label?.draw(label.box) ?? []),
     ...(title?.draw(title.box) ?? []),
   ];
   return {
@@ -48,6 +63,27 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
     layers: [layer(shapes, { x: -bounds.x, y: -bounds.y })],
     words: strings.summary(content.lanes.map(({ text }) => text).join(', '), dots.length, arrows.length),
   };
+}
+
+/** The lines that the labels have not made room for. */
+function overlaidLines(layout: Layout): readonly (readonly Point[])[] {
+  const { content, remarks, fences, pointers } = layout;
+  return [
+    ...[...remarks.filter(({ kind }) => kind === 'frame'), ...fences].map(({ box }) => outlineOf(box)),
+    ...pointers.map(({ points }) => points),
+    ...(content.cuts ?? []).map((cut) => cutPoints(layout, cut)),
+  ];
+}
+
+export function outlineOf({ x, y, width, height }: Box): readonly Point[] {
+  const [right, bottom] = [x + width, y + height];
+  return [
+    { x, y },
+    { x: right, y },
+    { x: right, y: bottom },
+    { x, y: bottom },
+    { x, y },
+  ];
 }
 
 /** The top of a diagram in which time runs down, for a view that scrolls. */
@@ -89,20 +125,12 @@ function drawDot(dot: Layout['dots'][number]): Shape {
     : circle(dot, DOT_RADIUS, { fill: hueOf(dot) ?? 'ink' });
 }
 
-function drawBar({ dots }: Layout, dot: Layout['dots'][number]): readonly Shape[] {
-  const hue = hueOf(dot);
-  const end = dots[dot.barTo ?? -1];
-  if (end === undefined) return [];
-  const box = { x: dot.x, y: dot.y, width: end.x - dot.x, height: end.y - dot.y };
-  return [rect(padded(box, BAR_RADIUS), 2, { fill: soft(hue ?? 'epoch-0'), stroke: hue ?? 'ink', strokeWidth: 1 })];
-}
-
 function drawMessage(arrow: Layout['arrows'][number], color: Color, until: TrueTime): readonly Shape[] {
   const { points, ending, endsAt, style } = arrow;
   const underWay = { strokeWidth: ARROW_WIDTH, dash: DASHES.underWay };
   if (endsAt > until) return drawArrow(upTo(trackThrough(points), UNDER_WAY), color, underWay);
   if (ending === 'flying') return drawArrow(points, color, underWay);
-  const paint = { strokeWidth: ARROW_WIDTH, dash: style?.includes('dashed') ? DASHES.chosen : undefined };
+  const paint = { strokeWidth: ARROW_WIDTH, dash: style?.includes('dashed') ? DASHED : arrow.dash };
   if (ending === 'arrived') return drawArrow(points, color, paint);
   return [line(points, { ...paint, stroke: color }), ...points.slice(-1).map((end) => drawCross(end, 5))];
 }

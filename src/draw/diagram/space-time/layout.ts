@@ -1,4 +1,4 @@
-/** Lays out a space-time diagram. All is placed with time along x, and then turned if time runs down. */
+/** Lays out a space-time diagram. All is placed with time along x, and then turned. */
 
 import { minIndex, type ScaleLinear, scaleLinear } from 'd3';
 import { present } from '../../../core/base/assert.ts';
@@ -20,11 +20,14 @@ import { pointOn, trackThrough } from '../../track.ts';
 import type { Arrow, Content, Dot } from './content.ts';
 import { arrowHue } from './content.ts';
 import { dotLabels, type Label, WORDS_FONT, wordsLabel } from './labels.ts';
-import { placeAll } from './place-all.ts';
+import { type Fence, type PlacedPointer, placeOverlays } from './overlays.ts';
+import { type Placement, placeAll } from './place-all.ts';
 import type { Placed } from './place-events.ts';
+import { placeFrames } from './place-frames.ts';
 import { placeRows } from './rows/place-rows.ts';
-import type { PlacedRemark } from './rows/remarks.ts';
+import { type PlacedRemark, remarkLabelBox } from './rows/remarks.ts';
 import { type SpacingOptions, spacingFor } from './spacing.ts';
+import { type Turning, turningOf } from './turning.ts';
 
 export interface LayoutOptions extends SpacingOptions {
   /** The lanes go on before and after the events, so that one can draw there. */
@@ -36,7 +39,7 @@ export interface PlacedLabel extends Label {
   readonly box: Box;
 }
 
-export interface Layout {
+export interface Layout extends Turning {
   readonly content: Content;
   readonly bounds: Box;
   readonly title: PlacedLabel | undefined;
@@ -44,12 +47,12 @@ export interface Layout {
   readonly dots: readonly (Dot & Point & { readonly label: PlacedLabel | undefined })[];
   readonly arrows: readonly (Arrow & { readonly points: readonly Point[]; readonly label: PlacedLabel | undefined })[];
   readonly remarks: readonly PlacedRemark[];
+  readonly fences: readonly Fence[];
+  readonly pointers: readonly PlacedPointer[];
   readonly isDown: boolean;
   /** How many labels of messages have no place. */
   readonly unplaced: number;
   pointAt(lane: number, at: TrueTime): Point;
-  /** Swaps x and y if time runs down. */
-  turned(point: Point): Point;
   /** On the nearest lane. */
   spotAt(point: Point): { readonly lane: number; readonly at: TrueTime };
 }
@@ -57,15 +60,21 @@ export interface Layout {
 const MARGIN = 10;
 /** In rows, labels wrap at a lane's share of `all`, px. */
 const ROW_WIDTHS = { all: 1200, least: 170, most: 340 };
+/** Beside upright lanes, a frame's label wraps at this width, px. */
+const FRAME_HEAD = 110;
 const NO_SIZE = { width: 0, height: 0 };
 /** Around the ends of a sheet's lanes, so that most new labels move nothing. */
-const SHEET_MARGIN = { width: 170, height: 96 };
+const SHEET_MARGIN = { width: 180, height: 104 };
+/** The lanes of a sheet begin this far before its first time. */
+const SHEET_START = 20;
 
 export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   const { isDown = false, isToScale, hasRoomToDraw, hasRows } = options;
-  const { span } = content;
-  const { turned, turnedBox, sizesOf, withBox } = turning(isDown);
-  const { names, ofDots, ofArrows, ofRemarks } = labelsOf(content, options);
+  const turning = turningOf(options);
+  const { turned, unturned, turnedBox, turnedSize } = turning;
+  const sizesOf = (some: readonly (Size | undefined)[]) => some.map((size) => size && turnedSize(size));
+  const withBox = (label: Label | undefined, box: Box | undefined) => label && box && { ...label, box: turnedBox(box) };
+  const { names, ofDots, ofArrows, ofRemarks } = labelsOf(content, hasRows, turning.isUpright);
   const spacing = spacingFor(content, options, sizesOf([...names, ...ofArrows]));
   const { step, length } = spacing;
   const sizes = {
@@ -74,23 +83,20 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
     dots: unshifted(content.dots, sizesOf(ofDots)),
     arrows: unshifted(content.arrows, sizesOf(ofArrows)),
   };
-  const { across, placed, words, stretch, remarks = [] } = (hasRows ? placeRows : placeAll)(content, sizes, spacing);
+  const placement = (hasRows ? placeRows : placeAll)(content, sizes, spacing);
+  const { across, placed, words, stretch } = placement;
   const onLane = (lane: number, x: number): Point => ({ x, y: across[lane] ?? 0 });
   const boxes = [...placed.obstacles, ...words.boxes.filter((box) => box !== undefined)];
   const used = boxes.length > 0 ? boundsOf(boxes) : { x: 0, width: length / 2 };
-  const rest = isToScale ? (span.to - (content.dots.at(-1)?.at ?? span.from)) * step * stretch : 4 * step;
-  const start = Math.min(used.x - 2 * MARGIN, hasRoomToDraw ? -2 * MARGIN : Infinity);
+  const zoom = isToScale ? stretch : 1;
+  const start = Math.min(used.x - 2 * MARGIN, hasRoomToDraw ? -SHEET_START * zoom : Infinity);
   const end = Math.max(
     used.x + used.width + 3 * MARGIN,
-    hasRoomToDraw ? Math.max(length, (placed.dots.at(-1)?.x ?? 0) + rest) : 0,
+    hasRoomToDraw ? Math.max(length * zoom, (placed.dots.at(-1)?.x ?? 0) + (isToScale ? 0 : 4 * step)) : 0,
   );
   const axis = axisOf(content, placed, [hasRoomToDraw ? -1 : start, end]);
   const parts = {
-    remarks: remarks.map((box, index) => ({
-      ...present(content.remarks?.[index], 'remark'),
-      box: turnedBox(box),
-      label: ofRemarks[index],
-    })),
+    remarks: remarksOf(content, placement, ofRemarks, { ...turning, axis }),
     lanes: sizes.names.map((size, lane) => ({
       ends: [turned(onLane(lane, start)), turned(onLane(lane, end))] as const,
       label: withBox(names[lane], size && boxAt(onLane(lane, start - MARGIN - size.width / 2), size)),
@@ -110,39 +116,59 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
       return { ...arrow, points, label };
     }),
   };
+  const all = { ...parts, ...placeOverlays(content, parts, { ...turning, across, axis }) };
   return {
-    ...parts,
+    ...all,
+    ...turning,
     content,
     isDown,
-    turned,
-    ...underTitle(boundsOfAll(parts, hasRoomToDraw ? SHEET_MARGIN : undefined), content.title),
+    ...underTitle(
+      boundsOfAll(
+        all,
+        hasRoomToDraw ? { width: SHEET_MARGIN.width * zoom, height: SHEET_MARGIN.height * zoom } : undefined,
+      ),
+      content.title,
+    ),
     unplaced: words.missing.length,
     pointAt: (lane, at) =>
       parts.dots.findLast((dot) => dot.lane === lane && dot.at === at) ?? turned(onLane(lane, axis(at))),
     spotAt: (point) => ({
-      lane: minIndex(across, (y) => Math.abs(y - turned(point).y)),
-      at: axis.invert(turned(point).x),
+      lane: minIndex(across, (y) => Math.abs(y - unturned(point).y)),
+      at: axis.invert(unturned(point).x),
     }),
   };
 }
 
-function turning(isDown: boolean) {
-  const turned = ({ x, y }: Point): Point => (isDown ? { x: y, y: x } : { x, y });
-  const turnedSize = ({ width, height }: Size): Size => (isDown ? { width: height, height: width } : { width, height });
-  const turnedBox = (box: Box): Box => ({ ...turned(box), ...turnedSize(box) });
-  return {
-    turned,
-    turnedBox,
-    sizesOf: (some: readonly (Size | undefined)[]) => some.map((size) => size && turnedSize(size)),
-    withBox: (label: Label | undefined, box: Box | undefined) => label && box && { ...label, box: turnedBox(box) },
+/** Without rows there are only frames, and their words wrap to fit. */
+function remarksOf(
+  content: Content,
+  placement: Placement,
+  labels: readonly (Label | undefined)[],
+  { axis, isUpright, turnedBox, turnedSize }: Turning & { axis(at: TrueTime): number },
+): readonly PlacedRemark[] {
+  const { remarks = [] } = content;
+  const fitted = [...labels];
+  const sizeOf = (frame: number, length: number) => {
+    const width = isUpright ? FRAME_HEAD : length;
+    const words = remarks[frame]?.words;
+    fitted[frame] = wordsLabel(words && { lines: [{ text: words.text }], ...words }, WORDS_FONT, 'muted', width);
+    return fitted[frame] && turnedSize(fitted[frame]);
   };
+  return (placement.remarks ?? placeFrames(content, placement, axis, sizeOf)).map((box, index) => {
+    const [remark, label] = [present(remarks[index], 'remark'), fitted[index]];
+    return {
+      ...remark,
+      box: turnedBox(box),
+      label: label && { ...label, box: turnedBox(remarkLabelBox(remark, box, turnedSize(label))) },
+    };
+  });
 }
 
-function labelsOf(content: Content, { hasRows, isDown }: LayoutOptions) {
+function labelsOf(content: Content, hasRows: boolean | undefined, isUpright: boolean) {
   const { lanes, dots, arrows, remarks = [] } = content;
-  const column = isDown ? clamp(ROW_WIDTHS.all / lanes.length, ROW_WIDTHS.least, ROW_WIDTHS.most) : ROW_WIDTHS.least;
+  const column = isUpright ? clamp(ROW_WIDTHS.all / lanes.length, ROW_WIDTHS.least, ROW_WIDTHS.most) : ROW_WIDTHS.least;
   const between = (from = 0, to = 0) =>
-    hasRows ? column * (isDown ? clamp(Math.abs(to - from), 1, 3) : 1) : undefined;
+    hasRows ? column * (isUpright ? clamp(Math.abs(to - from), 1, 3) : 1) : undefined;
   return {
     names: lanes.map((words) => wordsLabel(words, FONTS.name, 'ink', between())),
     ofDots: dotLabels(dots, between()),
@@ -156,13 +182,14 @@ function labelsOf(content: Content, { hasRows, isDown }: LayoutOptions) {
 }
 
 function boundsOfAll(
-  { lanes, dots, arrows, remarks }: Pick<Layout, 'lanes' | 'dots' | 'arrows' | 'remarks'>,
+  parts: Pick<Layout, 'lanes' | 'dots' | 'arrows' | 'remarks' | 'fences' | 'pointers'>,
   around: Size = NO_SIZE,
 ): Box {
+  const { lanes, arrows, remarks, fences, pointers } = parts;
   const ends = lanes.flatMap((lane) => lane.ends.map((end) => boxAt(end, around)));
-  const points = arrows.flatMap((arrow) => arrow.points.map((point) => boxAt(point, NO_SIZE)));
-  const labels = [...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.box ?? []);
-  return padded(boundsOf([...labels, ...ends, ...points, ...remarks.map(({ box }) => box)]), MARGIN);
+  const points = [...arrows, ...pointers].flatMap((arrow) => arrow.points.map((point) => boxAt(point, NO_SIZE)));
+  const labels = Object.values(parts).flatMap((some) => some.flatMap(({ label }) => label?.box ?? []));
+  return padded(boundsOf([...labels, ...ends, ...points, ...[...remarks, ...fences].map(({ box }) => box)]), MARGIN);
 }
 
 function underTitle(bounds: Box, text = ''): Pick<Layout, 'bounds' | 'title'> {

@@ -11,7 +11,7 @@ import type { Spacing } from './spacing.ts';
 
 type Sizes = readonly (Size | undefined)[];
 
-/** How far apart the lanes are in each round. To scale, all of time stretches, so that equal delays stay equal. */
+/** How far apart the lanes are in each round. To scale, the whole diagram stretches instead, so that it keeps its shape. */
 const ROUNDS = [
   { spread: 1, stretch: 1 },
   { spread: 1.2, stretch: 1.15 },
@@ -43,7 +43,7 @@ export function placeAll(
   const tried: Placement[] = [];
   let room = content.dots.map(() => 0);
   for (const { spread, stretch } of ROUNDS) {
-    const lanes = placeLanes(content, sizes.dots, gap * spread);
+    const lanes = placeLanes(content, sizes.dots, gap * (isToScale ? stretch : spread));
     const placed = placeEvents(content, lanes, isToScale ? toScale(content, step * stretch) : even(step, room));
     const words = placeInBestManner(manners, (sides) =>
       placeWords(content, placed, { sizes: sizes.arrows, gap: lanes.gap, sides }),
@@ -65,12 +65,13 @@ export function placeAll(
 }
 
 function even(step: number, room: readonly number[]): Pace {
-  return { room, next: (last, at) => last.x + (at > last.at ? step : 0) };
+  return { room, isToScale: false, next: (last, at) => last.x + (at > last.at ? step : 0) };
 }
 
 function toScale({ span }: Content, rate: number): Pace {
   return {
     room: [],
+    isToScale: true,
     next: (last, at) => Math.max((at - span.from) * rate, last.x + Math.min((at - last.at) * rate, NEAR)),
   };
 }

@@ -4,10 +4,10 @@
  */
 
 import { present } from '../../../core/base/assert.ts';
-import { type Box, boxAt, type Point, padded } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { passesThrough } from '../../track.ts';
-import { type Board, blocks, boardFrom, isFree, moveAlong, type Piece, stepAside } from './board.ts';
+import { type Board, blocks, boardFrom, isFree, moveAlong, type Piece, stepAside, stepAsideFor } from './board.ts';
 import type { Arrow, Content } from './content.ts';
 import { type Lanes, sidesOf } from './lanes.ts';
 import { detours, directRoutes, type Route } from './routes.ts';
@@ -23,6 +23,7 @@ export interface Placed {
 export interface Pace {
   /** The place of a time, after that of the time before it. */
   next(last: { readonly x: number; readonly at: TrueTime }, at: TrueTime): number;
+  readonly isToScale: boolean;
   /** Further room before each dot. */
   readonly room: readonly number[];
 }
@@ -63,7 +64,12 @@ export function placeEvents(content: Content, lanes: Lanes, pace: Pace): Placed 
     room += pace.room[dot ?? -1] ?? 0;
     const due = pace.next(last, at) + room;
     const start = dots[arrow?.from ?? -1]?.end;
-    const added = placeStop(content, lanes, boardFrom(board, (start?.x ?? due) - reach), { ...stop, due, start });
+    const added = placeStop(content, lanes, boardFrom(board, (start?.x ?? due) - reach), {
+      ...stop,
+      due,
+      start,
+      isPut: pace.isToScale,
+    });
     board.pieces.push(...added.pieces);
     board.lines.push(...added.lines);
     routes.set(arrow, added.route);
@@ -87,23 +93,30 @@ function placeStop(
   content: Content,
   lanes: Lanes,
   board: Board,
-  stop: Stop & { readonly due: number; readonly start: Point | undefined },
+  stop: Stop & { readonly due: number; readonly start: Point | undefined; readonly isPut: boolean },
 ): Added {
   const { dot, arrow, due, start } = stop;
   const y =
     dot === undefined && arrow ? shortOf(content, lanes, arrow) : (content.dots[dot ?? 0]?.lane ?? 0) * lanes.gap;
   const labels = lanes.labels[dot ?? -1] ?? [];
+  const isTold = content.dots[dot ?? -1]?.isTold && content.dots[dot ?? -1]?.stamp === undefined;
   const edges = exitEdges(content, lanes, dot);
-  const front = boardFrom(board, due - DOT.width - (labels[0]?.width ?? 0));
-  const attempt = (x: number, mayBend: boolean): Added | undefined => {
+  // A label that steps aside can come nearer.
+  const front = stop.isPut ? board : boardFrom(board, due - DOT.width - (labels[0]?.width ?? 0));
+  const attempt = (x: number, mayBend: boolean, place = 0): Added | undefined => {
     const end = { x, y };
     const places = labels.map((box) => padded({ ...box, x: x + box.x, y: y + box.y }, RIM));
-    const pieces = [{ box: boxAt(end, DOT), dot }, ...places.slice(0, 1).map((box) => ({ box, places }))];
+    const pieces = [{ box: boxAt(end, DOT), dot }, ...places.slice(place, place + 1).map((box) => ({ box, places }))];
     const exits = edges.map((edge) => [end, { x, y: edge }]);
+    if (stop.isPut) stepAsideFor({ pieces, lines: exits }, board);
     if (!pieces.every(({ box }) => isFree(front, box))) return undefined;
+    if (isTold && front.pieces.some((piece) => isOver(places[place], piece, y))) return undefined;
     if (front.pieces.some(({ box }) => exits.some((exit) => passesThrough(exit, box)))) return undefined;
+    // Another place must also be clear of the dot's own arrows.
+    if (place > 0 && exits.some((exit) => passesThrough(exit, present(places[place], 'place')))) return undefined;
     if (arrow === undefined || start === undefined) return { end, pieces, lines: exits, route: [] };
     const route = (mayBend ? detours : directRoutes)(content, lanes, arrow, [start, end]).find((one) => {
+      if (place > 0 && passesThrough(one, present(places[place], 'place'))) return false;
       if (mayBend) return !board.pieces.some((piece) => blocks(piece, one, arrow.from));
       if (board.pieces.some((piece) => !piece.places && blocks(piece, one, arrow.from))) return false;
       const inTheWay = board.pieces.filter((piece) => piece.places && blocks(piece, one, arrow.from));
@@ -114,9 +127,18 @@ function placeStop(
   const least = Math.max(due, start ? start.x + (start.y === y ? SLANT.back : SLANT.across) : 0);
   const beyond = Math.max(least, ...board.pieces.map(({ box }) => box.x + box.width)) + (labels[0]?.width ?? 0);
   let added: Added | undefined;
+  // An event that was put at a time stays there if its label has any free place.
+  for (const place of stop.isPut ? labels.keys() : []) added ??= attempt(least, false, place);
   for (let tries = 0; !added && tries < STRAIGHT_TRIES; tries += 1) added = attempt(least + tries * NUDGE, false);
   for (let x = least; !added && x <= beyond + 3 * NUDGE; x += NUDGE) added = attempt(x, false) ?? attempt(x, true);
   return present(added, 'a free route beyond all earlier events');
+}
+
+/** Whether most of a label lies beside an earlier dot of its lane, so that it could be taken for that one's. */
+function isOver(label: Box | undefined, { dot, box }: Piece, y: number): boolean {
+  return (
+    label !== undefined && dot !== undefined && centreOf(box).y === y && centreOf(box).x > label.x + label.width / 8
+  );
 }
 
 export function stopsOf({ dots, arrows }: Content): readonly Stop[] {

@@ -5,20 +5,25 @@ import { present } from '../../../core/base/assert.ts';
 import { clamp } from '../../../core/base/geometry.ts';
 import { abridged } from '../../../core/base/words.ts';
 import { isRemark, listedIn } from '../../../core/model/mark.ts';
+import { stampOf } from '../../../core/model/trace/logical-clock.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { localLine, strokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
 import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
+import type { Joined } from '../../../story/drawn/dots.ts';
 import { asWritten, authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
-import { placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
+import { type MarkTarget, placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
 import { withNames } from '../../../story/names.ts';
 import { writtenTitle } from '../../../story/title.ts';
-import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { wallsOf } from '../../timeline/faults/walls.ts';
 import { joinLabels } from '../../timeline/labels/step-labels.ts';
 import type { DiagramChoices } from './choices.ts';
-import { chosenFlights, type Joined, joinedEvents, stepWords } from './chosen-events.ts';
-import type { Arrow, Content, Dot, Remark } from './content.ts';
+import { chosenFlights, joinedEvents, stepWords } from './chosen-events.ts';
+import type { Arrow, Content, Dot, Pointer, Remark } from './content.ts';
+import { messageWords, withLooks } from './message-looks.ts';
+import { phaseFrames } from './read-phases.ts';
+import { cutsOn, orderOn } from './read-verdicts.ts';
 import { stampsOf } from './stamps.ts';
 
 const LONGEST_STEPS = 48;
@@ -34,7 +39,8 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
   const dotOf = new Map(joined.flatMap((events, dot) => events.map((event) => [event, dot])));
   // A drawn message keeps its slope when it is lost.
   const bound = new Map((run.protocol.logicalClock ? strokesOf(run) : []).map(({ send, to }) => [send, to?.at]));
-  const arrows = flights.map(({ send, end, ending }): Arrow => {
+  const wordsOf = messageWords(run, choices);
+  const plain = flights.map(({ send, end, ending }): Arrow => {
     const { name, ...styled } = authored(run, (mark) => isOnArrow(mark, send), strokeLine(run, send));
     return {
       send,
@@ -43,10 +49,11 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
       to: ending === 'arrived' ? dotOf.get(end) : undefined,
       lane: laneOf(trace.to(send)),
       endsAt: end < 0 ? choices.to : clamp((ending === 'lost' && bound.get(send)) || 0, trace.at(end), choices.to),
-      words: name ?? (choices.hasWords ? { text: messageWords(run, send, choices) } : undefined),
+      words: name ?? (choices.hasWords ? { text: wordsOf(send) } : undefined),
       ...styled,
     };
   });
+  const arrows = withLooks(run, choices, plain);
   const lanes = joined.map(([event]) => laneOf(trace.lane(event)));
   const stamps = stampsOf(run, choices, { joined, lanes, arrows });
   const byLane = sort(lanes.keys(), (dot) => lanes[dot]);
@@ -69,23 +76,20 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
       isBlank: choices.isBlank,
     };
   });
+  const drawn = { dots, arrows, lanes: choices.lanes.map((id) => laneWords(run, id)) };
+  // An exercise keeps its answers to itself.
+  const judged = { ...choices, hasVerdict: choices.hasVerdict && !choices.isBlank };
   return {
-    dots,
-    arrows,
+    ...drawn,
     title: choices.hasTitle ? writtenTitle(run) : undefined,
-    lanes: choices.lanes.map((id) => laneWords(run, id)),
     outages: outagesOf(trace, choices),
-    remarks: remarksOf(run, choices),
+    walls: shownWalls(run, choices),
+    remarks: [...(choices.hasPhases ? phaseFrames(run, drawn) : []), ...remarksOf(run, choices)],
+    pointers: pointersOf(run, dots),
+    cuts: cutsOn(run, judged, drawn),
+    order: orderOn(run, judged, drawn),
     span: { from: choices.from, to: choices.to },
   };
-}
-
-/** A caption could give a stamp away, so an exercise only names the kind. */
-function messageWords(run: Simulation, send: EventId, { isBlank }: DiagramChoices): string {
-  const type = run.trace.word(send);
-  return isBlank
-    ? (run.protocol.messages.find((one) => one.type === type)?.title ?? type)
-    : wordsOfMessage(run, run, send);
 }
 
 function dotWords(run: Simulation, events: Joined, { hasSteps, isBlank }: DiagramChoices): string {
@@ -124,6 +128,34 @@ function remarksOf(run: Simulation, choices: DiagramChoices): readonly Remark[] 
       const first = choices.lanes.findIndex((id) => covered.includes(id));
       const last = choices.lanes.findLastIndex((id) => covered.includes(id));
       if (first < 0 || to < choices.from || from > choices.to) return [];
-      return [{ kind, from, to, words: asWritten(run, text), lanes: [first, last] }];
+      return [{ kind, from, to, words: asWritten(run, text), lanes: [first, last], mark: written }];
     });
+}
+
+/** A partition is hidden unless it divides the shown lanes. */
+function shownWalls(
+  { trace, scenario }: Simulation,
+  { lanes, from, to }: DiagramChoices,
+): NonNullable<Content['walls']> {
+  const shown = (side: readonly number[]) =>
+    [...lanes.keys()].filter((lane) => side.includes(trace.lanes.indexOf(lanes[lane] ?? '')));
+  return wallsOf(trace, scenario.faults)
+    .map((wall) => ({ ...wall, sides: wall.sides.map(shown).filter(({ length }) => length > 0) }))
+    .filter((wall) => wall.sides.length > 1 && wall.from < to && wall.to > from);
+}
+
+function pointersOf(run: Simulation, dots: readonly Dot[]): readonly Pointer[] {
+  const dotOf = (event: MarkTarget | undefined) =>
+    typeof event === 'number'
+      ? dots.findIndex(({ events }) => events?.includes(event) || events?.includes(stampOf(run.trace, event) ?? -1))
+      : -1;
+  return placedMarks(run)
+    .filter(({ kind }) => kind === 'arrow')
+    .map(({ on, event, text, written }) => ({
+      from: dotOf(on),
+      to: dotOf(event),
+      words: asWritten(run, text),
+      mark: written,
+    }))
+    .filter(({ from, to }) => from >= 0 && to >= 0 && from !== to);
 }

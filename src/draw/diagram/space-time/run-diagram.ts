@@ -10,6 +10,7 @@ import { paragraph } from '../diagram.ts';
 import { type DiagramChoices, diagramChoices } from './choices.ts';
 import { MAX_EVENTS, MAX_MESSAGES } from './chosen-events.ts';
 import { drawLayout } from './draw-layout.ts';
+import { withFirstPart } from './first-part.ts';
 import { type Layout, layOut } from './layout.ts';
 import { readRun } from './read-run.ts';
 
@@ -26,7 +27,9 @@ export interface RunDiagram {
 
 const NOTICE = { width: 640, height: 80 };
 
-export function runDiagram(run: Simulation, overrides?: Partial<DiagramChoices>, hasRoomToDraw = false): RunDiagram {
+/** A long run shows its first part, unless its marks or `overrides` choose what is shown. */
+export function runDiagram(given: Simulation, overrides?: Partial<DiagramChoices>, hasRoomToDraw = false): RunDiagram {
+  const run = (overrides?.from ?? overrides?.to) === undefined ? withFirstPart(given) : given;
   const choices = diagramChoices(run, overrides);
   const content = readRun(run, choices);
   if (content === undefined) {

@@ -9,8 +9,8 @@ import {
   readClock,
 } from '../../../core/model/trace/logical-clock.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import type { Joined } from '../../../story/drawn/dots.ts';
 import type { DiagramChoices } from './choices.ts';
-import type { Joined } from './chosen-events.ts';
 import type { Arrow } from './content.ts';
 
 interface Drawn {

@@ -1,10 +1,10 @@
 /** The cuts that a protocol declares: a line through one step of each process, and the messages that cross it. */
+
 import * as strings from '#strings/timeline-labels.ts';
-import type { Json, TrueTime } from '../../../core/model/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
-import type { EventId } from '../../../core/model/trace/trace-event.ts';
-import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
 import type { CutSpec } from '../../../core/sim/protocol/presentation.ts';
+import { type Cut, recordedCuts, wayAcross } from '../../../story/drawn/cuts.ts';
 import type { Color } from '../../colors.ts';
 import { type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
@@ -38,9 +38,6 @@ const LOOKS = {
   forward: { color: 'role-leading', width: 11, opacity: 0.2 },
   backward: { color: 'fault', width: 11, opacity: 0.25 },
 } as const;
-
-/** By lane, the step at which the cut crosses it. */
-type Cut = ReadonlyMap<number, EventId>;
 
 export interface DrawnCuts {
   readonly shapes: readonly Shape[];
@@ -84,13 +81,7 @@ export function cutStrokes(input: CutInput): readonly Stroke[] {
 }
 
 function cutsOf({ trace, spec, until }: CutInput): readonly Cut[] {
-  const cuts = new Map<Json | undefined, Map<number, EventId>>();
-  for (const id of trace.steps(spec.step)) {
-    if (trace.at(id) > until || isTransportStep(trace, id)) continue;
-    const key = (trace.extra(id) as Readonly<Record<string, Json>>)[spec.by]; // the detail of a step is an object
-    cuts.set(key, (cuts.get(key) ?? new Map<number, EventId>()).set(trace.lane(id), id));
-  }
-  return [...cuts.values()];
+  return recordedCuts(trace, spec, until);
 }
 
 /** Upright through each lane, and curved between neighbours. It has a gap at a lane without the step. */
@@ -132,12 +123,4 @@ function crossings(input: CutInput, cuts: readonly Cut[]): readonly Stroke[] {
     if (kind && ends) strokes.push({ kind, path: `M${ends.x1} ${ends.y1}L${ends.x2} ${ends.y2}`, ...LOOKS[kind] });
   });
   return strokes;
-}
-
-function wayAcross(trace: Trace, cut: Cut, send: EventId, receive: EventId): 'forward' | 'backward' | undefined {
-  const atSender = cut.get(trace.lane(send));
-  const atReceiver = cut.get(trace.lane(receive));
-  if (atSender === undefined || atReceiver === undefined) return undefined;
-  if (send < atSender) return receive > atReceiver ? 'forward' : undefined;
-  return receive < atReceiver ? 'backward' : undefined;
 }

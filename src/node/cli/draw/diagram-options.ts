@@ -15,7 +15,7 @@ import type { Arguments, Command } from '../command.ts';
 import { printError } from '../stderr.ts';
 
 export const DIAGRAM_OPTIONS: Command['options'] = {
-  time: { value: 'DIRECTION', help: 'of the diagram: sideways or down' },
+  time: { value: 'DIRECTION', help: 'of the diagram: sideways, down or up' },
   from: { value: 'MS', help: 'where the diagram begins' },
   to: { value: 'MS', help: 'where the diagram ends' },
   stamps: { value: 'CLOCK', help: 'of the diagram: lamport, vector or none' },
@@ -38,12 +38,13 @@ export function readOverrides(values: Arguments['values'], run: Simulation): Par
   if (stamps === 'none' && (blank || marked.isBlank))
     throw new OptionError('stamps', 'stamps none leaves a blank diagram nothing to fill in');
   const [first, last] = outerEvents(run, span);
+  const direction = time === undefined ? undefined : readChoice(time, 'time', ['sideways', 'down', 'up']);
   return {
     ...span,
     // A mark names an event and not a time. The span shrinks to its events, so that the file opens as it was drawn.
     ...(first <= last && from !== undefined && from > 0 && { from: run.trace.at(first) }),
     ...(first <= last && to !== undefined && to < run.reached && { to: run.trace.at(last) }),
-    ...(time !== undefined && { isDown: readChoice(time, 'time', ['sideways', 'down']) === 'down' }),
+    ...(direction && { isDown: direction === 'down', isUp: direction === 'up' }),
     ...(spacing !== undefined && { isToScale: spacing === 'true' }),
     ...(stamps !== undefined && { stamps: readChoice(stamps, 'stamps', ['lamport', 'vector', 'none']) }),
     ...(blank === true && { isBlank: true }),

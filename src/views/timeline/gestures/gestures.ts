@@ -14,7 +14,7 @@ import { changeView } from '../../../story/view/spacing.ts';
 import { pan, type TimeSpan, zoom } from '../../../story/view/time-span.ts';
 import { pointIn, screenScale } from '../../ui/on-screen.ts';
 import { type Offset, useDrag } from '../../ui/use-drag.ts';
-import type { Drawing } from '../sheet/use-drawing.ts';
+import type { Drawing } from './use-drawing.ts';
 import { listenForZoom } from './zoom.ts';
 
 interface GestureOptions {

@@ -14,8 +14,8 @@ import type { Outline } from '../../../draw/timeline/outline/outline.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
-import type { Drawing } from '../sheet/use-drawing.ts';
 import { type Hit, hitAt, REACH } from './hit.ts';
+import type { StampAt } from './use-stamp-at.ts';
 
 interface TargetOptions {
   readonly trace: Trace;
@@ -33,21 +33,21 @@ interface TargetOptions {
   readonly segments: boolean;
   readonly outline: Outline | undefined;
 
-  readonly drawing: Pick<Drawing, 'isOn' | 'stampAt' | 'press'>;
+  readonly stampAt: StampAt;
   readonly intents: Pick<Intents, 'onSelect' | 'onOpen' | 'onHover' | 'onWindow'>;
 }
 
 export function useTargets(options: TargetOptions) {
-  const { trace, laneArea, body, selection, hover, intents, drawing, until } = options;
+  const { trace, laneArea, body, selection, hover, intents, stampAt, until } = options;
   const hit = (event: PointerEvent): Hit => {
     const { x, y } = pointIn(laneArea.current, event);
     if (laneArea.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
     const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
-    const stamp = drawing.stampAt(event);
+    const stamp = stampAt({ x, y });
     if (stamp !== undefined) return { kind: 'event', event: stamp };
     if (x > xOf(options.scale, Math.min(until, options.reached)) + reach) return undefined;
     const found = withoutHidden(hitAt(options, x, y, reach), trace.countAt(until));
-    const near = found || drawing.isOn ? undefined : drawing.stampAt(event, REACH.coarse);
+    const near = found ? undefined : stampAt({ x, y }, REACH.coarse);
     return near === undefined ? found : { kind: 'event', event: near };
   };
   const onPointerHover = (event: PointerEvent | undefined) => {
@@ -65,7 +65,6 @@ export function useTargets(options: TargetOptions) {
     const found = hit(event);
     // With Shift, Ctrl or ⌘, compare the tapped event with the selected one.
     const compares = event.shiftKey || event.ctrlKey || event.metaKey;
-    if (!compares && found?.kind !== 'event' && drawing.press(event)) return;
     const at = timeAt(options.scale, pointIn(laneArea.current, event).x);
     const fold = options.outline?.folds.find(({ from, to }) => from < at && at < to && to <= until);
     if (fold && !found && selection?.kind !== 'event') return intents.onWindow(fold);
@@ -90,7 +89,7 @@ export function useTargets(options: TargetOptions) {
     intents.onSelect(target);
     if (!trace.timeless) intents.onOpen(target, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
   };
-  return { onPointerHover, onTap, onLongPress, selectEvent };
+  return { onPointerHover, onTap, onLongPress };
 }
 
 /** `shown`: the number of events that are not hidden. A message whose end is hidden is still in flight. */

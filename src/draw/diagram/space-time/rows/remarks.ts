@@ -1,15 +1,15 @@
-/** Places and draws the asides, dividers and frames of a diagram in rows. */
+/** Places the asides, dividers and frames of a diagram in rows, and draws those of any diagram. */
 
 import { type Box, boundsOf, boxAt, centreOf, padded, type Size } from '../../../../core/base/geometry.ts';
 import { soft } from '../../../colors.ts';
 import { line, rect, type Shape } from '../../../shapes.ts';
 import type { Content, Remark } from '../content.ts';
-import type { Label } from '../labels.ts';
+import type { PlacedLabel } from '../layout.ts';
 import { JUT } from './row-lanes.ts';
 
 export interface PlacedRemark extends Remark {
   readonly box: Box;
-  readonly label: Label | undefined;
+  readonly label: PlacedLabel | undefined;
 }
 
 interface Rows {
@@ -46,17 +46,21 @@ export function placeRemarks(
   return boxes;
 }
 
-export function drawRemark({ kind, box, label }: PlacedRemark, isDown: boolean): readonly Shape[] {
+/** A frame has its label in its first corner. Time runs along x. */
+export function remarkLabelBox({ kind }: Remark, box: Box, size: Size): Box {
+  return kind === 'frame'
+    ? { ...size, x: box.x + PADDING / 2 + 1, y: box.y + PADDING - 2 }
+    : boxAt(centreOf(box), size);
+}
+
+export function drawRemark({ kind, box, label }: PlacedRemark, isUpright: boolean): readonly Shape[] {
   const centre = centreOf(box);
-  if (kind === 'aside')
-    return [rect(box, 3, { ...RULE, fill: soft('epoch-0') }), ...(label?.draw(boxAt(centre, label)) ?? [])];
-  const backed = (place: Box) => [rect(padded(place, 2), 0, { fill: 'surface' }), ...(label?.draw(place) ?? [])];
-  if (kind === 'frame') {
-    const corner = label && { ...boxAt(centre, label), x: box.x + PADDING, y: box.y + PADDING / 2 };
-    return [rect(box, 3, { ...RULE, dash: '3 4' }), ...(corner ? backed(corner) : [])];
-  }
+  const words = label?.draw(label.box) ?? [];
+  if (kind === 'aside') return [rect(box, 3, { ...RULE, fill: soft('epoch-0') }), ...words];
+  const backed = label ? [rect(padded(label.box, 2), 0, { fill: 'surface' }), ...words] : [];
+  if (kind === 'frame') return [rect(box, 3, { ...RULE, dash: '3 4' }), ...backed];
   const ends = [0, 1].map((end) =>
-    isDown ? { ...centre, x: box.x + end * box.width } : { ...centre, y: box.y + end * box.height },
+    isUpright ? { ...centre, x: box.x + end * box.width } : { ...centre, y: box.y + end * box.height },
   );
-  return label ? [line(ends, RULE), ...backed(boxAt(centre, label))] : [line(ends, PAUSE)];
+  return [line(ends, label ? RULE : PAUSE), ...backed];
 }

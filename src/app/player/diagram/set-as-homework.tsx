@@ -1,10 +1,9 @@
 /** The button that takes a clock's diagram to the teacher's page for homework. */
 
-import { GraduationCap } from 'lucide-react';
 import { loadLessonTexts } from '#language';
 import * as strings from '#strings/orders.ts';
 import { pageNotLoaded } from '#strings/shell.ts';
-import { Tool } from '../../../views/timeline/sheet/sheet-bar.tsx';
+import controls from '../../../views/ui/controls.module.css';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { navigate } from '../../document/open/navigate.ts';
 import { session, useSession } from '../../document/session/session.ts';
@@ -13,7 +12,11 @@ export function SetAsHomework() {
   const isClock = useSession(({ simulation }) => simulation.protocol.logicalClock !== undefined);
   if (!isClock || EMBEDDED) return null;
   const open = () => void openTeachersPage().catch(() => session.tell(pageNotLoaded));
-  return <Tool name={strings.setAsHomework} Icon={GraduationCap} onClick={open} />;
+  return (
+    <button type="button" className={controls.button} onClick={open}>
+      {strings.setAsHomework}
+    </button>
+  );
 }
 
 async function openTeachersPage(): Promise<void> {

@@ -1,0 +1,80 @@
+/** The cuts of a run: those that its author has marked, and those that its protocol records. */
+
+import { listedIn } from '../../core/model/mark.ts';
+import type { Json, ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
+import type { CutSpec } from '../../core/sim/protocol/presentation.ts';
+import { isOnDot } from '../marks/diagram-labels.ts';
+import { placedMarks } from '../marks/placed-marks.ts';
+import { wholeDot } from './dots.ts';
+
+/** By lane, the last event before the cut. It does not cross the other lanes. */
+export type Cut = ReadonlyMap<number, EventId>;
+
+/** `forward`: from the cut's past into its future. `backward` makes the cut inconsistent. */
+export type Way = 'forward' | 'backward';
+
+/** What a diagram shows. */
+export interface Extent {
+  readonly lanes: readonly ProcessId[];
+  readonly from: TrueTime;
+}
+
+/**
+ * The first cut passes each lane after its first marked dot, and so on. On a lane with too few marks it passes where
+ * the one before does, and on a shown lane without any, where the diagram begins.
+ */
+export function markedCuts(run: Simulation, shown: Extent = { lanes: run.trace.lanes, from: 0 }): readonly Cut[] {
+  const { trace } = run;
+  const styles = new Map(
+    placedMarks(run).flatMap((mark) => {
+      const { kind, view, event = -1, text } = mark;
+      return kind === 'style' && !view && isOnDot(run, mark, [event]) ? [[stampOf(trace, event) ?? event, text]] : [];
+    }),
+  );
+  const marked = [...styles].filter(([, text]) => listedIn(text).includes('cut'));
+  const ends = [...new Set(marked.map(([event]) => Math.max(...wholeDot(run, event))))].sort((a, b) => a - b);
+  const byLane = trace.lanes.map((_, lane) => ends.filter((event) => trace.lane(event) === lane));
+  const start = trace.countAt(shown.from - 1) - 1;
+  return Array.from({ length: Math.max(0, ...byLane.map(({ length }) => length)) }, (_, cut) => {
+    const crossings = byLane.flatMap((own, lane) =>
+      own.length > 0 || shown.lanes.includes(trace.lanes[lane] ?? '')
+        ? [[lane, own[cut] ?? own.at(-1) ?? start] as const]
+        : [],
+    );
+    return new Map(crossings);
+  });
+}
+
+/** Later steps than `until` are ignored. */
+export function recordedCuts(trace: Trace, spec: CutSpec, until: TrueTime): readonly Cut[] {
+  const cuts = new Map<Json | undefined, Map<number, EventId>>();
+  for (const id of trace.steps(spec.step)) {
+    if (trace.at(id) > until || isTransportStep(trace, id)) continue;
+    const key = (trace.extra(id) as Readonly<Record<string, Json>>)[spec.by]; // the detail of a step is an object
+    cuts.set(key, (cuts.get(key) ?? new Map<number, EventId>()).set(trace.lane(id), id));
+  }
+  return [...cuts.values()];
+}
+
+export function wayAcross(trace: Trace, cut: Cut, send: EventId, receive: EventId): Way | undefined {
+  const atSender = cut.get(trace.lane(send));
+  const atReceiver = cut.get(trace.lane(receive));
+  if (atSender === undefined || atReceiver === undefined) return undefined;
+  if (send <= atSender) return receive > atReceiver ? 'forward' : undefined;
+  return receive <= atReceiver ? 'backward' : undefined;
+}
+
+/** The sends of the messages that are received before the cut, but sent after it. A cut without any is consistent. */
+export function sentBackwards(trace: Trace, cut: Cut): readonly EventId[] {
+  const sends = new Set<EventId>();
+  const end = Math.max(...cut.values()) + 1;
+  const first = Math.min(...cut.values()) + 1;
+  for (let id = trace.next('receive', first, end); id < end; id = trace.next('receive', id + 1, end))
+    if (trace.cause(id) >= 0 && wayAcross(trace, cut, trace.cause(id), id) === 'backward') sends.add(trace.cause(id));
+  return [...sends];
+}

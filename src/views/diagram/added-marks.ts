@@ -1,0 +1,55 @@
+/** What a drag adds to any diagram: a frame, or an arrow that is not a message. */
+
+import { minIndex } from 'd3';
+import { distance, type Point } from '../../core/base/geometry.ts';
+import type { Layout } from '../../draw/diagram/space-time/layout.ts';
+import { drawArrow } from '../../draw/scene/elements/arrow.ts';
+import { rect, type Shape } from '../../draw/shapes.ts';
+import { type DiagramPart, REACH } from './parts.ts';
+
+/** From one dot to another, by their indices. A frame goes around both, and all that is between them in time. */
+export interface Addition {
+  readonly of: 'frame' | 'pointer';
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Stretch {
+  readonly start: Point;
+  readonly end: Point;
+  /** It began on a dot, or with Shift. */
+  readonly isPointer: boolean;
+}
+
+/** An arrow joins the dots that are nearest to the two ends. undefined: they are the same, or a frame passes no dot. */
+export function added({ dots, unturned }: Layout, { start, end, isPointer }: Stretch): Addition | undefined {
+  const nearest = (point: Point) => minIndex(dots, (dot) => distance(dot, point));
+  if (isPointer)
+    return nearest(start) === nearest(end) ? undefined : { of: 'pointer', from: nearest(start), to: nearest(end) };
+  const [a, b] = [unturned(start).x, unturned(end).x];
+  const isPassed = (dot: Point) => unturned(dot).x >= Math.min(a, b) && unturned(dot).x <= Math.max(a, b);
+  const from = dots.findIndex(isPassed);
+  return from >= 0 && Math.abs(b - a) > 2 * REACH ? { of: 'frame', from, to: dots.findLastIndex(isPassed) } : undefined;
+}
+
+export function previewOfAdded(layout: Layout, stretch: Stretch): readonly Shape[] {
+  const { dots, lanes, unturned, turnedBox } = layout;
+  const { start, end, isPointer } = stretch;
+  const addition = added(layout, stretch);
+  const dash = addition ? undefined : '3 4';
+  const ends = [dots[addition?.from ?? -1] ?? start, dots[addition?.to ?? -1] ?? end];
+  if (isPointer) return drawArrow(ends, 'accent', { strokeWidth: 2, dash });
+  const [a, b] = [unturned(start).x, unturned(end).x];
+  const [top = 0, bottom = 0] = [lanes[0], lanes.at(-1)].map((lane) => lane && unturned(lane.ends[0]).y);
+  const box = { x: Math.min(a, b), width: Math.abs(b - a), y: top - 2 * REACH, height: bottom - top + 4 * REACH };
+  return [rect(turnedBox(box), 3, { stroke: 'accent', dash })];
+}
+
+/** undefined: the layout does not have it yet. */
+export function addedPart({ dots, remarks, pointers }: Layout, { of, from, to }: Addition): DiagramPart | undefined {
+  const index =
+    of === 'pointer'
+      ? pointers.findLastIndex((one) => one.from === from && one.to === to)
+      : remarks.findLastIndex((one) => one.mark && one.from === dots[from]?.at && one.to <= (dots[to]?.at ?? 0) + 1);
+  return index < 0 ? undefined : { of, index };
+}
