@@ -1,6 +1,7 @@
 /** The verdict on what an author has drawn: on its cuts and bars, or else on its broadcasts. */
 
 import { list } from '#language';
+import { quoted } from '#strings/answer.ts';
 import * as strings from '#strings/drawn.ts';
 import { joined } from '../../core/base/words.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
@@ -33,7 +34,7 @@ export function tellCut(run: Simulation, cuts: readonly Cut[], index: number): s
     nameAt(run, send),
     laneLabel(run, trace.lanes[trace.to(send)] ?? ''),
   ];
-  return strings.inconsistent(cutName(cuts, index), to, label ?? strings.aMessage, from);
+  return strings.inconsistent(cutName(cuts, index), to, label ? quoted(label) : strings.aMessage, from);
 }
 
 export function tellBars(run: Simulation, judged: JudgedBars): string {

@@ -11,6 +11,7 @@ import type { BuiltInScenario } from '../catalog/built-in-scenario.ts';
 import { TEMPLATES } from '../catalog/templates/templates.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { noteInput } from '../session/input-notes.ts';
+import { allowsMotion } from '../session/playing.ts';
 import { session } from '../session/session.ts';
 import { showLinkView } from '../session/timeline-view.ts';
 import { openDialog, showView } from '../session/ui.ts';
@@ -45,6 +46,6 @@ export async function openText(text: string, view?: LinkView): Promise<readonly 
     writeAddress();
   } else if (parsed.value.code !== undefined) showView(isPuzzle ? 'hand' : 'code');
   noteInput({ warnings });
-  session.play(view === undefined && !isPuzzle && !matchMedia('(prefers-reduced-motion: reduce)').matches);
+  session.play(view === undefined && !isPuzzle && allowsMotion());
   return [];
 }

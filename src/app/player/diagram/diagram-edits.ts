@@ -10,7 +10,13 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { StrokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
 import type { Redrawing } from '../../../core/sim/strokes/strokes.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
-import { isLong, markableFlights, spanOf, withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
+import {
+  isLong,
+  markableFlights,
+  spanOf,
+  WHOLE_RUN,
+  withFirstPart,
+} from '../../../draw/diagram/space-time/first-part.ts';
 import type { Layout } from '../../../draw/diagram/space-time/layout.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
@@ -23,9 +29,6 @@ import { draw } from '../offers/sheet-actions.ts';
 
 /** About as many messages as a slide holds. */
 export const SLIDE_MESSAGES = 16;
-
-/** Without any mark, a long run would show only its first part again. */
-export const WHOLE_RUN: Mark = { kind: 'from', at: 'start' };
 
 /** Replaces the user's marks that match, in one step of undo. The marks of a long run's first part become the user's. */
 export function replaceMarks(matches: (mark: PlacedMark) => boolean, ...added: readonly (Mark | false)[]): void {

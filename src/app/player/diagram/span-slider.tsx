@@ -6,11 +6,11 @@ import { useMemo, useState } from 'react';
 import * as strings from '#strings/diagram.ts';
 import { clamp } from '../../../core/base/geometry.ts';
 import { MAX_MESSAGES } from '../../../draw/diagram/space-time/chosen-events.ts';
-import { markableFlights, spanMarks } from '../../../draw/diagram/space-time/first-part.ts';
+import { markableFlights, spanMarks, WHOLE_RUN } from '../../../draw/diagram/space-time/first-part.ts';
 import { seconds } from '../../../draw/history/operation-words.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import styles from './diagram.module.css';
-import { isSpanMark, replaceMarks, SLIDE_MESSAGES, WHOLE_RUN } from './diagram-edits.ts';
+import { isSpanMark, replaceMarks, SLIDE_MESSAGES } from './diagram-edits.ts';
 import { useDiagram } from './use-diagram.ts';
 
 type Ends = readonly number[];

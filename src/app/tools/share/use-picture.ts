@@ -5,6 +5,7 @@ import type { Pieces } from '../../../core/base/pieces.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { diagramChoices } from '../../../draw/diagram/space-time/choices.ts';
+import { withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import type { Style } from '../../../media/illustrator.ts';
 import { type PictureFile, type PictureOptions, pictureAt, TIMELINE_SIZE } from '../../../media/picture-file.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
@@ -55,7 +56,9 @@ function* draw(run: Simulation, options: PictureOptions): Pieces<SharedPicture> 
   const { cursor, selection } = session.getState();
   const { statechartOf, hidesNotes } = useUi.getState();
   const at =
-    figure === DIAGRAM_FIGURE && !hidesFuture ? diagramChoices(run).to : Math.min(Math.round(cursor), run.reached);
+    figure === DIAGRAM_FIGURE && !hidesFuture
+      ? diagramChoices(withFirstPart(run)).to
+      : Math.min(Math.round(cursor), run.reached);
   const timeline = figure === 'timeline' ? linkViewOf(currentTimelineView()) : undefined;
   const process = statechartOf ?? (selection?.kind === 'process' ? selection.process : run.scenario.processes[0]);
   const shown = timeline

@@ -16,9 +16,12 @@ import { type DiagramChoices, diagramChoices } from './choices.ts';
 import { messageTest } from './chosen-events.ts';
 
 /** In messages. A run with more than `whole` is long. A part may be `slack` longer or shorter, to end where all is quiet. */
-const SIZES = { whole: 48, part: 16, slack: 6 };
+const SIZES = { whole: 48, part: 14, slack: 4 };
 /** A process polls if it sends the same message to another so often, each time on a timer. */
 const POLLS = 3;
+
+/** Without any mark, a long run would show only its first part again. */
+export const WHOLE_RUN: Mark = { kind: 'from', at: 'start' };
 
 const known = new WeakMap<Simulation, Simulation>();
 

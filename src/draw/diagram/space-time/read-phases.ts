@@ -20,7 +20,7 @@ export function phaseFrames(run: Simulation, content: Pick<Content, 'lanes' | 'd
   const { trace, protocol } = run;
   const { lanes, dots, arrows } = content;
   const reader = phaseReaderOf(run);
-  const starts = new Map<string, { readonly from: number; readonly text: string }>();
+  const starts = new Map<string, { readonly from: number; readonly text: string; readonly isPart: boolean }>();
   let end = 0;
   for (const { send, endsAt } of arrows.toSorted((a, b) => a.send - b.send)) {
     const event = trace.event(send);
@@ -30,11 +30,13 @@ export function phaseFrames(run: Simulation, content: Pick<Content, 'lanes' | 'd
     const text = withNames(run, phase.part ? `${phase.part.replace(/[:：].*/, '')}: ${phase.title}` : phase.title);
     const isReply = protocol.messages.some(({ type, direction }) => type === trace.word(send) && direction === 'reply');
     const key = `${phase.round} ${text}`;
-    if (!isReply && !starts.has(key)) starts.set(key, { text, from: trace.at(send) });
+    if (!isReply && !starts.has(key)) starts.set(key, { text, from: trace.at(send), isPart: !!phase.part });
   }
-  return [...starts.values()].flatMap(({ from, text }, index, all): readonly Remark[] => {
+  return [...starts.values()].flatMap(({ from, text, isPart }, index, all): readonly Remark[] => {
     const next = all[index + 1]?.from ?? end + 1;
     const to = dots.findLast(({ at }) => at < next)?.at ?? from;
+    // Where the protocol names its parts, a client's request before them needs no frame.
+    if (!isPart && all.some((other) => other.isPart)) return [];
     return to < from ? [] : [{ kind: 'frame', from, to, words: { text }, lanes: [0, lanes.length - 1] }];
   });
 }

@@ -57,7 +57,7 @@ export function drawCuts(input: CutInput): DrawnCuts {
       dash: dashes,
     }),
   );
-  const [cut, ...others] = cutsOf(input);
+  const [cut, ...others] = recordedCuts(input.trace, input.spec, input.until);
   if (cut?.size !== rows.rows.length || others.length > 0) return { shapes, labels: [] };
   const past: Shape = { kind: 'path', path: `${pathOf(input, cut)}H${-scale.width}V0z`, fill: 'accent', opacity: 0.07 };
   const x = xOf(scale, trace.at(cut.get(cut.size - 1) ?? 0));
@@ -75,13 +75,9 @@ export function drawCuts(input: CutInput): DrawnCuts {
 
 /** From back to front. */
 export function cutStrokes(input: CutInput): readonly Stroke[] {
-  const cuts = cutsOf(input);
+  const cuts = recordedCuts(input.trace, input.spec, input.until);
   const lines = cuts.map((cut): Stroke => ({ kind: 'cut', path: pathOf(input, cut), ...LOOKS.cut }));
   return [...crossings(input, cuts), ...lines];
-}
-
-function cutsOf({ trace, spec, until }: CutInput): readonly Cut[] {
-  return recordedCuts(trace, spec, until);
 }
 
 /** Upright through each lane, and curved between neighbours. It has a gap at a lane without the step. */

@@ -5,6 +5,7 @@ import type { Micros, Scenario, TrueTime } from '../../../core/model/scenario.ts
 import { MAX_MARKS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { type DiagramChoices, diagramChoices, switchesText } from '../../../draw/diagram/space-time/choices.ts';
+import { WHOLE_RUN, withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import { firstFrom } from '../../../draw/timeline/messages/endings.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';
 import { findEvent } from '../../../story/marks/placed-marks.ts';
@@ -67,6 +68,8 @@ export function markedScenario(run: Simulation, choices: DiagramChoices): Scenar
   };
   if (choices.from !== marked.from) changes.set('from', choices.from === 0 ? [] : markAt('from', first));
   if (choices.to !== marked.to) changes.set('until', choices.to === run.reached ? [] : markAt('until', last));
+  // The command draws all of a long run, and its file must open so.
+  if (changes.size === 0 && withFirstPart(run) !== run) changes.set('from', [WHOLE_RUN]);
   if (changes.size === 0) return scenario;
   const marks = [(scenario.marks ?? []).filter(({ kind }) => !changes.has(kind)), ...changes.values()].flat();
   if (marks.length <= MAX_MARKS) return { ...scenario, marks };

@@ -1,10 +1,8 @@
 /** Decides what `draw` shows of a run, and what its files carry. */
-
 import { atOnce } from '../../../core/base/at-once.ts';
 import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import { runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';
 import { isExercise } from '../../../media/is-exercise.ts';
 import { type PictureOptions, TIMELINE_SIZE } from '../../../media/picture-file.ts';
@@ -52,18 +50,16 @@ export function planFigure(
 }
 
 /** A link's time is only its playhead, so the diagram is whole unless an option names a time. */
-export function planDiagram(given: Simulation, values: Arguments['values']): FigurePlan {
-  const run = (values.from ?? values.to) === undefined ? withFirstPart(given) : given;
-  const { choices, layout, warning, steps } = runDiagram(run, readOverrides(values, run));
+export function planDiagram(run: Simulation, values: Arguments['values']): FigurePlan {
+  const diagram = readOverrides(values, run);
+  const { choices, layout, warning, steps } = runDiagram(run, diagram);
   if (layout === undefined) throw new InputError(`${warning} Use --from MS and --to MS.`);
   const asked = readTime(values, 'at', run.scenario.duration);
   const times = values.moment === undefined ? [asked ?? choices.to] : numbered(steps, values.moment);
-  if (run !== given)
-    printError('warning: the diagram shows a part of this long run. Choose another with --from MS and --to MS.');
   if (warning !== undefined) printError(`warning: ${warning}`);
   return {
     times,
-    options: { diagram: choices, hidesFuture: (values.moment ?? asked) !== undefined },
+    options: { diagram, hidesFuture: (values.moment ?? asked) !== undefined },
     scenario: choices.isBlank && !values['with-run'] ? undefined : markedScenario(run, choices),
   };
 }
