@@ -1,37 +1,10 @@
 /** The plain diagram: choosing what it shows, and drawing on it. */
+
+import { centre, drag, label, names, onLane, parts, press } from './diagram.ts';
 import { expect, expectClean, test, tool } from './lab.ts';
-
-const parts = (page, of) => page.locator(`[data-part="${of}"]`);
-const names = (page, of) => parts(page, of).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')));
-const press = (page, name, role = 'button') => page.getByRole(role, { name, exact: true }).click();
-
-async function centre(locator) {
-  const { x, y, width, height } = await locator.boundingBox();
-  return [x + width / 2, y + height / 2];
-}
-
-/** On a lane, this far after its name. */
-async function onLane(page, lane, far) {
-  const { x, y, width, height } = await parts(page, 'lane').nth(lane).locator('rect').boundingBox();
-  return [x + width + far, y + height / 2];
-}
-
-async function drag(page, start, ...points) {
-  await page.mouse.move(...start);
-  await page.mouse.down();
-  for (const point of points) await page.mouse.move(...point, { steps: 3 });
-  await page.mouse.up();
-}
-
-async function label(page, target, text) {
-  await page.mouse.click(...(await centre(target)));
-  await expect(page.getByRole('textbox', { name: 'Label' })).toBeFocused();
-  await page.keyboard.type(`${text}\n`);
-}
 
 test('a figure is drawn and labelled by pointer, and its link keeps it', async ({ page }) => {
   await page.goto('./#/vector/blank-sheet');
-  await tool(page, 'Diagram');
   const [dots, arrows] = ['dot', 'arrow'].map((of) => parts(page, of).locator('path'));
   const start = await onLane(page, 0, 90);
   await drag(page, start, await onLane(page, 1, 200));
@@ -142,10 +115,49 @@ test('a figure is drawn by keyboard', async ({ page }) => {
   await expect(receipt).toBeFocused();
 });
 
-test('a long run asks for a shorter span, and says how much it shows', async ({ page }) => {
+test('a long run opens around its fault, and its span is dragged', async ({ page }) => {
+  await page.goto('./#/raft/leader-crashes~t=0');
+  await tool(page, 'Diagram');
+  await expect.poll(async () => (await names(page, 'dot')).join()).toMatch(/crash.*leader/);
+  const count = () => parts(page, 'arrow').count();
+  const first = await count();
+  const [x, y] = await centre(page.getByRole('slider', { name: 'End of the diagram' }));
+  await drag(page, [x, y], [x + 120, y]);
+  await expect.poll(count).toBeGreaterThan(first);
+  const dragged = await count();
+  const start = page.getByRole('slider', { name: 'Start of the diagram' });
+  await start.press('PageUp');
+  await expect.poll(count).toBeLessThan(dragged);
+  await expect(start).toBeFocused();
+  await expectClean(page);
+  await page.keyboard.press('Control+z');
+  await expect.poll(count).toBe(dragged);
+  await page.reload();
+  await expect.poll(count).toBe(dragged);
+});
+
+test('a frame and an arrow that is not a message are dragged, labelled and deleted', async ({ page }) => {
+  await page.goto('./#/dns/walk~t=0&view=diagram', { waitUntil: 'networkidle' });
+  const dot = (index) => centre(parts(page, 'dot').nth(index).locator('path'));
+  const [[from, top], [to]] = [await dot(0), await dot(3)];
+  await drag(page, [from - 15, top - 20], [to + 10, top - 20]);
+  await expect(parts(page, 'frame')).toBeFocused();
+  await page.keyboard.type('first try\n');
+  await drag(page, await dot(0), await dot(4));
+  await expect(parts(page, 'pointer')).toBeFocused();
+  await page.keyboard.type('causes\n');
+  await page.reload();
+  await expect(parts(page, 'frame')).toHaveAccessibleName(/first try/);
+  await expect(parts(page, 'pointer')).toHaveAccessibleName(/causes/);
+  await parts(page, 'pointer').press('Delete');
+  await expect(parts(page, 'pointer')).toHaveCount(0);
+});
+
+test('a span that is too long asks for a shorter one, and says how much it shows', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~t=0');
   await tool(page, 'Diagram');
   await press(page, 'Options');
+  await press(page, 'Whole run');
   await page.getByRole('checkbox', { name: 'Routine ones too' }).check();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('img', { name: /Choose a shorter span/ })).toBeVisible();

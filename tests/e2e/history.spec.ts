@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { hardHistory } from '../support/hard-history.ts';
 import { asEdn, historyTxt } from '../support/jepsen.ts';
 import { CLUSTER, expect, expectClean, known, linkOf, showFigure, test } from './lab.ts';
@@ -23,6 +23,9 @@ test('a pasted history is checked, drawn, and explained where nothing explains i
   );
   await expect(page.locator('[data-operation][data-conflict="true"]')).toHaveCount(2);
   await expect(page.getByRole('radio', { name: '✗ sequentially consistent' })).toBeVisible();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'TikZ' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/tikzpicture.*Not linearizable/s);
   await page.getByText('All operations as a table').click();
   await expect(page.getByRole('cell', { name: 'cannot be ordered' })).toHaveCount(2);
   await expectClean(page);

@@ -1,99 +1,129 @@
 /** A student copies a diagram onto the blank sheet. */
 import { objections } from './axe.ts';
+import { centre, drag, names, onLane, parts, press } from './diagram.ts';
 import { expect, known, test } from './lab.ts';
+
+const verdict = (page) => page.locator('[data-drawn-verdict]');
 
 test('events and messages are drawn, moved and deleted, and stay where they are put', async ({ page }) => {
   await page.goto('./#/lamport/count-forward');
   await page.getByRole('link', { name: 'Draw your own diagram' }).click();
   await expect(page.getByRole('radio', { name: 'Diagram' })).toBeChecked();
-  await page.getByRole('radio', { name: 'Timeline' }).click();
-  const handles = page.locator('[data-handle]');
-  await expect(handles).toHaveCount(0);
+  const dots = parts(page, 'dot');
+  await expect(dots).toHaveCount(0);
   await known(page);
-  const plot = page.getByRole('application');
-  const box = await plot.boundingBox();
-  const lanes = await Promise.all((await page.locator('[data-process]').all()).map((name) => name.boundingBox()));
-  const point = (lane: number, share: number) =>
-    [box.x + box.width * share, lanes[lane].y + lanes[lane].height / 2] as const;
-  const drag = async (from, to) => {
-    await page.mouse.move(...from);
-    await page.mouse.down();
-    await page.mouse.move(...to, { steps: 3 });
-    await page.mouse.up();
-  };
-  const handle = (name: string) => handles.and(page.getByLabel(name));
+  const lanes = await Promise.all([0, 1, 2].map((lane) => onLane(page, lane, 0)));
+  const point = (lane: number, share: number) => [lanes[lane][0] + 700 * share, lanes[lane][1]];
   const expectAt = async (name: string, [x, y]) => {
     const distance = async () => {
-      const found = await handle(name).boundingBox();
-      return Math.hypot(found.x + found.width / 2 - x, found.y + found.height / 2 - y);
+      const found = await centre(dots.and(page.getByLabel(name)).locator('path'));
+      return Math.hypot(found[0] - x, found[1] - y);
     };
-    await expect.poll(distance).toBeLessThan(3);
+    // Events snap to a grid of about ten pixels.
+    await expect.poll(distance).toBeLessThan(7);
   };
 
-  await drag(point(0, 0.4), point(1, 0.45));
-  await expectAt('B counts 2: receive', point(1, 0.45));
-  await drag(point(0, 0.1), point(1, 0.8));
-  await expectAt('B counts 3: receive', point(1, 0.45));
-  await expectAt('B counts 4: receive', point(1, 0.8));
+  await drag(page, point(0, 0.4), point(1, 0.45));
+  await expectAt('of Process B, 2', point(1, 0.45));
+  await drag(page, point(0, 0.1), point(1, 0.8));
+  await expectAt('of Process B, 3', point(1, 0.45));
+  await expectAt('of Process B, 4', point(1, 0.8));
 
   // Two local events become the ends of a message.
   await page.mouse.click(...point(1, 0.6));
   await page.mouse.click(...point(2, 0.7));
-  await expectAt('C counts 1: local', point(2, 0.7));
-  await drag(point(1, 0.6), point(2, 0.71));
-  await expectAt('C counts 5: receive', point(2, 0.7));
-  await expect(handles).toHaveCount(6);
+  await expectAt('of Process C, 1', point(2, 0.7));
+  await drag(page, point(1, 0.6), point(2, 0.71));
+  await expectAt('of Process C, 5', point(2, 0.7));
+  await expect(dots).toHaveCount(6);
 
-  await drag(point(1, 0.8), point(1, 0.3));
-  await expectAt('B counts 2: receive', point(1, 0.3));
-  await drag(point(0, 0.1), point(0, 0.2));
-  await handle('A counts 1: send').press('ArrowDown');
-  await expectAt('C counts 1: send', point(2, 0.2));
-  await expectAt('B counts 2: receive', point(1, 0.3));
-
+  await drag(page, point(1, 0.8), point(1, 0.3));
+  await expectAt('of Process B, 2', point(1, 0.3));
+  await drag(page, point(0, 0.1), point(0, 0.2));
+  await expectAt('of Process A, 1', point(0, 0.2));
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 
-  await page.mouse.click(...point(2, 0.2));
-  await page.keyboard.press('Delete');
-  await expect(handles).toHaveCount(4);
+  await dots.first().press('Delete');
+  await expect(dots).toHaveCount(4);
   await page.keyboard.press('Control+z');
-  await expectAt('C counts 1: send', point(2, 0.2));
+  await expectAt('of Process A, 1', point(0, 0.2));
 
-  await page.getByRole('button', { name: 'Add event' }).press('Enter');
-  await expect(handle('A counts 2: local')).toBeFocused();
-  await page.keyboard.press('ArrowDown');
-  await expect(handle('B counts 5: local')).toBeFocused();
-  await page.keyboard.press('Delete');
-  await expect(handles).toHaveCount(6);
-  expect(await plot.boundingBox()).toEqual(box);
-  await page.getByRole('button', { name: 'Tidy up' }).click();
-  // The events were drawn on half the width. They spread over the sheet, and none touches the next.
-  await expect(async () => {
-    const xs = await handles.evaluateAll((all) =>
-      all.map((one) => one.getBoundingClientRect().x).sort((a, b) => a - b),
-    );
-    expect(xs[5] - xs[0]).toBeGreaterThan(0.7 * box.width);
-    expect(Math.min(...xs.slice(1).map((x, index) => x - xs[index]))).toBeGreaterThan(40);
-  }).toPass({ timeout: 15_000 });
+  await drag(page, point(0, 0.2), point(2, 0.9));
+  await expect(dots).toHaveCount(7);
+  await expect(verdict(page)).toContainText('Total order is undecided');
+  expect(await objections(page, {})).toEqual([]);
+});
 
-  const send = await handle('C counts 1: send').boundingBox();
-  await drag([send.x + send.width / 2, send.y + send.height / 2], point(0, 0.9));
-  await expect(handle('C counts 1: send to Process B and Process A')).toHaveCount(1);
-  await expect(page.locator('[data-orders]')).toContainText('Total order is undecided');
+test('a cut is judged, whatever the stamps', async ({ page }) => {
+  await page.goto('./#/vector/blank-sheet');
+  await drag(page, await onLane(page, 0, 120), await onLane(page, 1, 300));
+  for (const [dot, says] of [
+    [1, 'is not consistent'],
+    [0, 'is consistent'],
+  ]) {
+    await parts(page, 'dot').nth(dot).press('Enter');
+    await page.getByRole('checkbox', { name: 'Cut after' }).check();
+    await page.keyboard.press('Escape');
+    await expect(verdict(page)).toContainText(says);
+  }
+  await press(page, 'No stamps', 'radio');
+  await page.reload();
+  await expect(verdict(page)).toContainText('is consistent');
+});
+
+test('a cut is dragged past all lanes, and a drag from a labelled event keeps its label', async ({ page }) => {
+  await page.goto('./#/vector/blank-sheet', { waitUntil: 'networkidle' });
+  const [send, later] = [await onLane(page, 0, 300), await onLane(page, 0, 600)];
+  const [[, top], [, bottom]] = [send, await onLane(page, 2, 0)];
+  await page.mouse.click(...send);
+  await expect(parts(page, 'dot')).toBeFocused();
+  await page.keyboard.type('$e_1$\n');
+  await drag(page, send, await onLane(page, 1, 400));
+  await expect(parts(page, 'arrow')).toHaveCount(1);
+  await drag(page, [send[0] - 150, top - 50], [send[0] + 450, bottom + 50]);
+  await expect(verdict(page)).toContainText('is not consistent');
+  await page.mouse.click(...later);
+  await expect(parts(page, 'dot')).toHaveCount(3);
+  await drag(page, send, later);
+  await expect(parts(page, 'pointer')).toBeFocused();
+  await page.keyboard.type('timer\n');
+  await expect(parts(page, 'pointer')).toHaveAccessibleName(/timer/);
+  await expect(parts(page, 'dot').first()).toHaveAccessibleName(/e₁/);
+});
+
+test('bars are judged, set as homework and answered', async ({ page }) => {
+  await page.goto('./#/vector/blank-sheet', { waitUntil: 'networkidle' });
+  for (const [lane, text] of ['Wx1', 'read x=0'].entries()) {
+    await drag(page, await onLane(page, lane, 100 + 300 * lane), await onLane(page, lane, 300 + 300 * lane));
+    await expect(parts(page, 'dot').nth(2 * lane)).toBeFocused();
+    await page.keyboard.type(`${text}\n`);
+  }
+  await expect(verdict(page)).toContainText('Not linearizable');
+  await press(page, 'Options');
+  await press(page, 'Set as homework');
+  await page.goto(await page.locator('input[readonly]').inputValue());
+  await page.getByLabel('Your name').fill('Ann');
+  await page.keyboard.press('Enter');
+  await page.getByRole('radiogroup', { name: 'Linearizable' }).getByLabel('no').check();
+  await press(page, 'Check');
+  await expect(page.locator('[data-exam]')).toHaveAttribute('data-right', 'true');
   expect(await objections(page, {})).toEqual([]);
 });
 
 test('broadcasts are drawn by keyboard, set as homework and answered', async ({ page }) => {
   await page.goto('./#/lamport/blank-sheet');
   await known(page);
-  for (const before of [0, 4]) {
-    await page.getByRole('button', { name: 'Add message' }).press('Enter');
-    for (const count of [2, 3]) {
-      await expect(page.locator('[data-handle]')).toHaveCount(before + count);
-      await page.locator('[data-handle]:focus').press('+');
+  for (const number of [1, 2]) {
+    await parts(page, 'lane').first().press('Enter');
+    await page.getByRole('button', { name: 'Add event' }).press('Enter');
+    for (const [index, receiver] of ['B', 'C'].entries()) {
+      await page.getByLabel(`Event ${number} of Process A`).press('Enter');
+      await page.getByRole('button', { name: `Send to Process ${receiver}`, exact: true }).press('Enter');
+      await expect.poll(() => names(page, 'arrow')).toHaveLength(2 * number + index - 1);
     }
   }
-  await expect(page.locator('[data-orders]')).toContainText('FIFO order holds. Causal order holds. Total order holds.');
+  await expect(verdict(page)).toContainText('FIFO order holds. Causal order holds. Total order holds.');
+  await press(page, 'Options');
   await page.getByRole('button', { name: 'Set as homework' }).click();
   await page.getByLabel('Which timestamp').uncheck();
   await page.goto(await page.locator('input[readonly]').inputValue());

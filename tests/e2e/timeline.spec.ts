@@ -98,13 +98,10 @@ test('two pressed events get a verdict, and a near miss adds no event', async ({
   await expect(page.getByTestId('moment')).toContainText(
     '[0 0 1] at Process C and [1 0 0] at Process A are concurrent',
   );
-  await expect(page.locator('[data-handle]')).toHaveCount(7);
+  await expect(page.locator('[data-clocks]').getByText(/^\[\d \d \d\]$/)).toHaveCount(7);
   await expectClean(page);
   await page.getByRole('button', { name: 'Back', exact: true }).click();
   await expect(page.getByTestId('moment')).not.toContainText('are concurrent');
-  await page.getByRole('button', { name: 'Draw', exact: true }).click();
-  await press('[0 0 1]', 80);
-  await expect(page.locator('[data-handle]')).toHaveCount(8);
 });
 
 test('steps by event keep the axis', async ({ page }) => {

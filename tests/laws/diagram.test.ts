@@ -1,8 +1,11 @@
 /** The plain diagram of any run shows only what happened, and nothing in it can be taken for something else. */
 import { describe, expect, it } from 'vitest';
 import { distanceToBox, distanceToSegment, overlaps } from '../../src/core/base/geometry.ts';
+import { withScenario } from '../../src/core/sim/engine/handle.ts';
 import { runDiagram } from '../../src/draw/diagram/space-time/run-diagram.ts';
 import { distanceToTrack, passesThrough } from '../../src/draw/track.ts';
+import { eventQuery } from '../../src/story/marks/mark-query.ts';
+import { MARKED_EVENTS } from '../../src/story/marks/placed-marks.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
@@ -37,6 +40,47 @@ function gapBetween(box, points) {
 }
 
 const shapesOf = (drawing) => drawing.layers.flatMap(({ shapes }) => shapes);
+
+const APPEARANCES = [
+  { isDown: true },
+  { isDown: false, isUp: true },
+  { isToScale: true },
+  { hasRows: true },
+  { stamps: 'none' },
+  { stamps: 'lamport' },
+  { stamps: 'vector' },
+  { hasLetters: true, hasWords: false, hasPhases: true, coloursBy: 'sender', dashesBy: 'kind' },
+];
+
+/** The run with a cut behind a random dot of each lane. */
+function withCut({ run, layout }, pick) {
+  const marks = layout.lanes.flatMap((_, lane) => {
+    const dots = layout.dots.filter((dot) => dot.lane === lane && dot.event < MARKED_EVENTS);
+    if (dots.length === 0) return [];
+    const { event } = pick(dots);
+    return {
+      kind: 'style',
+      at: eventQuery(run, event),
+      on: run.trace.kind(event) === 'send' ? run.trace.lanes[run.trace.lane(event)] : undefined,
+      text: 'cut',
+    };
+  });
+  return withScenario(run, { ...run.scenario, marks });
+}
+
+/** What a reader sees of each send and receipt: its place among those of its lane, and its side of each cut. */
+function meaningOf({ trace }, { dots, arrows, content: { cuts } }) {
+  const ends = arrows.flatMap(({ send, from, to }) => [
+    [send, from],
+    ...(to === undefined ? [] : [[dots[to].event, to]]),
+  ]);
+  return new Map(
+    ends.map(([event, dot]) => {
+      const sides = cuts.slice(0, 1).map(({ places }) => dot <= places[dots[dot].lane]?.dot);
+      return [event, { lane: trace.lane(event), dot, sides }];
+    }),
+  );
+}
 
 describe.each(labProtocols)('$id', (protocol) => {
   let drawn: ReturnType<typeof sample>[] | undefined;
@@ -98,6 +142,35 @@ describe.each(labProtocols)('$id', (protocol) => {
       expect(dots).toHaveLength(layout.dots.filter(({ at, isCrash }) => at <= until && !isCrash).length);
       const whole = new Set(shapesOf(draw()).map((shape) => JSON.stringify(shape)));
       expect(part.filter((shape) => !whole.has(JSON.stringify(shape)))).toEqual([]);
+    }
+  });
+
+  it('changes no order and no cut for an option of appearance, and only hides for a filter', () => {
+    for (const [number, sampled] of samples().entries()) {
+      const pick = picker(SEED, `cut ${protocol.id} ${number}`);
+      const run = withCut(sampled, pick);
+      const { choices } = sampled;
+      const meaning = (change) => {
+        const { layout } = runDiagram(run, { ...choices, ...change });
+        return layout && meaningOf(run, layout);
+      };
+      const plain = meaning({});
+      const hidden = pick(choices.lanes);
+      const filters = [
+        { lanes: choices.lanes.filter((id) => id !== hidden) },
+        { omitted: [pick(protocol.messages).type] },
+        { hasSteps: false },
+      ];
+      for (const change of [...APPEARANCES, ...filters]) {
+        const changed = meaning(change) ?? plain;
+        if (!filters.includes(change)) expect(changed.size).toBe(plain.size);
+        const latest = new Map();
+        for (const [event, { lane, dot, sides }] of [...changed].sort(([a], [b]) => a - b)) {
+          if (sides.length > 0) expect(sides, JSON.stringify(change)).toEqual(plain.get(event).sides);
+          expect([plain.has(event), dot >= (latest.get(lane) ?? 0)]).toEqual([true, true]);
+          latest.set(lane, dot);
+        }
+      }
     }
   });
 

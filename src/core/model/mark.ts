@@ -20,6 +20,7 @@ export const DIAGRAM_SWITCHES = {
   'no-stamps': { stamps: 'none' },
   blank: { isBlank: true },
   letters: { hasLetters: true },
+  numbers: { hasNumbers: true },
   words: { hasWords: true },
   'no-words': { hasWords: false },
   'no-steps': { hasSteps: false },

@@ -36,7 +36,7 @@ function ownContent({ own, events }: EventsPicture, isAnswered: boolean): Conten
   const { run, asksStamps } = own;
   // With stamps, a receipt and its reply have a dot each.
   const stamps = asksStamps ? 'lamport' : 'none';
-  const plain = { isBlank: false, hasWords: false, hasLetters: false, hasVerdict: isAnswered };
+  const plain = { isBlank: false, hasWords: false, hasLetters: false, hasNumbers: false, hasVerdict: isAnswered };
   const content = readRun(run, diagramChoices(run, { ...plain, stamps }));
   if (content === undefined || !asksStamps) return content;
   const dots = content.dots.map((dot): Dot => {

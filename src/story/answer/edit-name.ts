@@ -107,8 +107,8 @@ function systemText(key: string, value: Json): string {
 }
 
 function ofFaults(run: Simulation, other: Simulation): readonly string[] {
-  const added = run.scenario.faults.filter((fault) => !hasFault(other.scenario, fault));
-  const deleted = other.scenario.faults.filter((fault) => !hasFault(run.scenario, fault));
+  const added = faultsOnlyIn(run, other);
+  const deleted = faultsOnlyIn(other, run);
   const [fault] = added;
   const [old] = deleted;
   if (fault && old?.kind === fault.kind && added.length + deleted.length === 2) return [ofChanged(run, fault, old)];
@@ -116,6 +116,14 @@ function ofFaults(run: Simulation, other: Simulation): readonly string[] {
     ...added.map((one) => nameOfFault(run, one)),
     ...deleted.map((one) => strings.isDeleted(nameOfFault(other, one))),
   ];
+}
+
+/** A drawn message that becomes a part of a broadcast gets another line, but stays the same to a reader. */
+function faultsOnlyIn(run: Simulation, other: Simulation): readonly Fault[] {
+  const isRewritten = (fault: Fault) =>
+    fault.kind === 'trigger' &&
+    other.scenario.faults.some((one) => one.at === fault.at && nameOfFault(other, one) === nameOfFault(run, fault));
+  return run.scenario.faults.filter((fault) => !hasFault(other.scenario, fault) && !isRewritten(fault));
 }
 
 function ofChanged(run: Simulation, fault: Fault, old: Fault): string {

@@ -24,6 +24,7 @@ export const vector = 'Vector';
 export const labels = 'Labels';
 export const blank = 'Empty boxes for stamps';
 export const letters = 'Letters on events';
+export const numbers = 'Numbers on events: p₁, p₂, q₁';
 export const words = 'Words on messages';
 export const steps = 'Words on events';
 export const tex = 'Labels are TeX, as in $m_1$';
@@ -43,7 +44,7 @@ export const sendTo = (name: string) => `Send to ${name}`;
 export const sendToItself = 'Send to itself';
 export const change = 'Change the diagram';
 export const eventOn = (lane: string, number: number) => `Event ${number} of ${lane}`;
-export const hint = 'Press anything to label it. Drag to add a frame or an arrow.';
+export const hint = 'Press anything to label it. Drag to add a frame, an arrow or a cut.';
 export const shownOf = (shown: number, all: number) => `${shown} of ${all} messages.`;
 export const searchWords =
   'space-time diagram, sequence diagram, editor, TikZ, LaTeX, blank sheet, empty canvas, draw broadcast, draw multicast, consistent cut';
@@ -62,7 +63,7 @@ export const grey = 'Grey';
 export const title = 'Title';
 export const putBack = 'Put the label back';
 export const drawHint =
-  'Drag across lanes to send, along one for a bar, or beside them for a frame. Then type a label.';
+  'Drag from lane to lane to send, along one for a bar, past all for a cut, or beside them for a frame.';
 export const newLine = 'Shift+Enter for a new line';
 export const rowsHint = 'Point at an event to ring those concurrent with it, or drag it. An arrow’s menu can lose it.';
 export const concurrentWith = (count: number) =>

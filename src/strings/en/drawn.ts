@@ -5,6 +5,8 @@ export const nthCut = (number: number) => `Cut ${number}`;
 export const consistent = (cut: string) => `${cut} is consistent: no message crosses it backwards.`;
 export const inconsistent = (cut: string, receiver: string, message: string, sender: string) =>
   `${cut} is not consistent: ${receiver} receives ${message} before the cut, but ${sender} sends it after the cut.`;
+export const consistentCut = 'consistent cut';
+export const inconsistentCut = 'inconsistent cut';
 export const aMessage = 'a message';
 export const operationOf = (label: string, process: string) => `“${label}” of ${process}`;
 export const linearizable = (order: string) => `Linearizable, in this order: ${order}.`;

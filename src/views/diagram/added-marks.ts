@@ -1,14 +1,16 @@
-/** What a drag adds to any diagram: a frame, or an arrow that is not a message. */
+/** What a drag adds to any diagram: a frame, a cut, or an arrow that is not a message. */
 
-import { minIndex } from 'd3';
+import { minIndex, pairs } from 'd3';
 import { distance, type Point } from '../../core/base/geometry.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';
 import { drawArrow } from '../../draw/scene/elements/arrow.ts';
-import { rect, type Shape } from '../../draw/shapes.ts';
+import { line, rect, type Shape } from '../../draw/shapes.ts';
 import { type DiagramPart, REACH } from './parts.ts';
 
+export type Addition = Joining | { readonly of: 'cut'; readonly after: readonly number[] };
+
 /** From one dot to another, by their indices. A frame goes around both, and all that is between them in time. */
-export interface Addition {
+interface Joining {
   readonly of: 'frame' | 'pointer';
   readonly from: number;
   readonly to: number;
@@ -17,25 +19,47 @@ export interface Addition {
 export interface Stretch {
   readonly start: Point;
   readonly end: Point;
+  /** The points between them. */
+  readonly way: readonly Point[];
   /** It began on a dot, or with Shift. */
   readonly isPointer: boolean;
 }
 
 /** An arrow joins the dots that are nearest to the two ends. undefined: they are the same, or a frame passes no dot. */
-export function added({ dots, unturned }: Layout, { start, end, isPointer }: Stretch): Addition | undefined {
+export function added(layout: Layout, stretch: Stretch): Addition | undefined {
+  const { dots, unturned } = layout;
+  const { start, end, isPointer } = stretch;
   const nearest = (point: Point) => minIndex(dots, (dot) => distance(dot, point));
   if (isPointer)
     return nearest(start) === nearest(end) ? undefined : { of: 'pointer', from: nearest(start), to: nearest(end) };
+  const after = dotsBefore(layout, stretch);
+  if (after) return after.length > 0 ? { of: 'cut', after } : undefined;
   const [a, b] = [unturned(start).x, unturned(end).x];
   const isPassed = (dot: Point) => unturned(dot).x >= Math.min(a, b) && unturned(dot).x <= Math.max(a, b);
   const from = dots.findIndex(isPassed);
   return from >= 0 && Math.abs(b - a) > 2 * REACH ? { of: 'frame', from, to: dots.findLastIndex(isPassed) } : undefined;
 }
 
+/** The last dot of each lane before the drag crosses it. undefined: it does not cross all lanes. */
+function dotsBefore({ lanes, dots, unturned }: Layout, { start, way, end }: Stretch): readonly number[] | undefined {
+  const steps = pairs([start, ...way, end].map(unturned));
+  const crossings = lanes.flatMap(({ ends }) => {
+    const { y } = unturned(ends[0]);
+    const [from, to] = steps.find(([a, b]) => a.y < y !== b.y < y) ?? [];
+    return from && to ? from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y) : [];
+  });
+  if (crossings.length < lanes.length) return undefined;
+  return crossings
+    .map((x, lane) => dots.findLastIndex((dot) => dot.lane === lane && unturned(dot).x < x))
+    .filter((dot) => dot >= 0);
+}
+
 export function previewOfAdded(layout: Layout, stretch: Stretch): readonly Shape[] {
   const { dots, lanes, unturned, turnedBox } = layout;
   const { start, end, isPointer } = stretch;
   const addition = added(layout, stretch);
+  if (addition?.of === 'cut')
+    return [line([start, ...stretch.way, end], { stroke: 'accent', strokeWidth: 2, dash: '7 6' })];
   const dash = addition ? undefined : '3 4';
   const ends = [dots[addition?.from ?? -1] ?? start, dots[addition?.to ?? -1] ?? end];
   if (isPointer) return drawArrow(ends, 'accent', { strokeWidth: 2, dash });
@@ -46,7 +70,9 @@ export function previewOfAdded(layout: Layout, stretch: Stretch): readonly Shape
 }
 
 /** undefined: the layout does not have it yet. */
-export function addedPart({ dots, remarks, pointers }: Layout, { of, from, to }: Addition): DiagramPart | undefined {
+export function addedPart({ dots, remarks, pointers }: Layout, addition: Addition): DiagramPart | undefined {
+  if (addition.of === 'cut') return undefined;
+  const { of, from, to } = addition;
   const index =
     of === 'pointer'
       ? pointers.findLastIndex((one) => one.from === from && one.to === to)

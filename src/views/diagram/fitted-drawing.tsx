@@ -29,6 +29,10 @@ export function FittedDrawing({ drawing, head, follows, children, ...svg }: Fitt
     SCALE.least,
     SCALE.most,
   );
+  // The SVG fills the room, so that a drag can begin beside the drawing.
+  const spare = (size: number, drawn: number) => Math.max(0, (size - SPARE) / scale - drawn);
+  const extra = { x: spare(width, drawing.width), y: spare(height, drawing.height) };
+  const filled = { width: drawing.width + extra.x, height: drawing.height + extra.y };
   const [isScrolled, setScrolled] = useState(false);
   const layers = useMemo(() => drawing.layers.map(drawnLayer), [drawing]);
   const { x, y } = follows ?? {};
@@ -52,9 +56,9 @@ export function FittedDrawing({ drawing, head, follows, children, ...svg }: Fitt
       <svg
         role="img"
         aria-label={drawing.words}
-        width={drawing.width * scale}
-        height={drawing.height * scale}
-        viewBox={`0 0 ${drawing.width} ${drawing.height}`}
+        width={filled.width * scale}
+        height={filled.height * scale}
+        viewBox={`${-extra.x / 2} ${-extra.y / 2} ${filled.width} ${filled.height}`}
         {...svg}
       >
         {layers}

@@ -12,7 +12,7 @@ import { type DiagramPart, distanceToLane, dotAt, REACH } from './parts.ts';
 
 export interface Sheet {
   readonly layout: Layout;
-  readonly choices: Pick<DiagramChoices, 'lanes' | 'isToScale' | 'hasRows'>;
+  readonly choices: Pick<DiagramChoices, 'lanes' | 'isToScale' | 'hasRows' | 'hasNumbers'>;
   readonly strokes: readonly TracedStroke[];
 }
 

@@ -42,7 +42,8 @@ export function usePointer(
   };
   const pointOf = (event: PointerEvent): Point => {
     const { x, y } = pointIn(event.currentTarget, event);
-    return { x: x + layout.bounds.x, y: y + layout.bounds.y };
+    const corner = (event.currentTarget as SVGSVGElement).viewBox.baseVal; // the handlers are the SVG's
+    return { x: x + corner.x + layout.bounds.x, y: y + corner.y + layout.bounds.y };
   };
   const { handlers } = useDrag({
     slack: 'any',
@@ -55,11 +56,13 @@ export function usePointer(
           far > REACH && (of === 'dot' || of === 'arrow') && label && distanceToBox(start, label) === 0,
       );
       const isPointer = event.shiftKey || dotAt(layout, start) !== undefined;
-      return { start, isPointer, lane, held, hasMenu, hasLeft: false, isOnLane: far <= 1.5 * REACH && !event.shiftKey };
+      const isOnLane = far <= 1.5 * REACH && !event.shiftKey;
+      return { start, way: [] as Point[], isPointer, lane, held, hasMenu, hasLeft: false, isOnLane };
     },
     onMove: (grip, _, event) => {
       const end = pointOf(event);
       const { label } = grip.held ?? {};
+      grip.way.push(end);
       grip.hasLeft ||= distanceToLane(layout, grip.lane, end) > 2 * REACH;
       if (label)
         setPreview([
@@ -67,13 +70,15 @@ export function usePointer(
             stroke: 'accent',
           }),
         ]);
-      else if (sheet && grip.isOnLane) setPreview(previewOf(sheet, { ...grip, end }));
+      else if (sheet && grip.isOnLane && !takesLabel(sheet, { ...grip, end }))
+        setPreview(previewOf(sheet, { ...grip, end }));
       else setPreview(previewOfAdded(layout, { ...grip, end }));
     },
     onDrop: (grip, moved, event) => {
       setPreview([]);
-      const { start, held, isOnLane } = grip;
+      const { start, held } = grip;
       const end = pointOf(event);
+      const isOnLane = grip.isOnLane && !(sheet && takesLabel(sheet, { ...grip, end }));
       const handle = moved ? undefined : handleAt(layout, handles, start);
       if (handle) onOpen(handle, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
       else if (held) onShift(held, shiftOf(layout, held, { x: end.x - start.x, y: end.y - start.y }));
@@ -85,6 +90,15 @@ export function usePointer(
   });
   const drawn = latest && ('of' in latest ? addedPart(layout, latest) : sheet && drawnPart(sheet, latest));
   return { preview, drawn, handlers };
+}
+
+/** A bar has the label of its first event. So from a labelled event, the drag adds an arrow, which has its own. */
+function takesLabel(sheet: Sheet, drag: Drag): boolean {
+  return (
+    dragged(sheet, drag)?.bar !== undefined &&
+    dotAt(sheet.layout, drag.start)?.words?.lines !== undefined &&
+    !sheet.choices.hasNumbers
+  );
 }
 
 function previewOf(sheet: Sheet, drag: Drag): readonly Shape[] {

@@ -13,10 +13,12 @@ import { homeworkAddress, readPlace, topicsOf } from '../../../src/teach/practic
 import { questionsIn, teachersAddress } from '../../../src/teach/practice/diagram-homework.ts';
 import { homeworkQuestions } from '../../../src/teach/practice/homework.ts';
 import { loadTopics } from '../../../src/teach/practice/topics.ts';
-import { OVERTAKEN, sheetRun } from '../../support/sheet.ts';
+import { bar, cutAfter, FORWARDED, OVERTAKEN, sheetRun } from '../../support/sheet.ts';
 
-async function setAsHomework(...lines: string[]) {
-  const homework = await homeworkIn(repairPath(teachersAddress(sheetRun('lamport', ...OVERTAKEN, ...lines)).value));
+const setAsHomework = (...lines: string[]) => homeworkOn(...OVERTAKEN, ...lines);
+
+async function homeworkOn(...lines: string[]) {
+  const homework = await homeworkIn(repairPath(teachersAddress(sheetRun('lamport', ...lines)).value));
   return {
     homework,
     questions: atOnce(homeworkQuestions(await loadTopics(topicsOf(homework)), homework, 'Ann').all()),
@@ -53,6 +55,21 @@ it.each(['mark diagram at=start text=no-stamps', 'initial S1 counter=5'])(
     expect((await setAsHomework(line)).questions.map(({ kind }) => kind)).toEqual(['orders']);
   },
 );
+
+it.each([
+  ['cuts', 'yes', [FORWARDED, cutAfter('S1', 'S2')]],
+  ['cuts', 'no', [FORWARDED, cutAfter('S2')]],
+  ['linearizability', 'yes', [bar('S1', 100, 500, 'Wx1'), bar('S2', 200, 300, 'Rx0')]],
+  ['linearizability', 'no', [bar('S1', 100, 500, 'Wx1'), bar('S2', 600, 700, 'Rx0')]],
+])('asks for %s, computes the key %s, and draws it only with the answer', async (kind, answer, lines) => {
+  const { questions } = await homeworkOn(...lines.flat());
+  expect(questions).toMatchObject([{ kind, answer }]);
+  const [asked, answered] = [false, true].map((isAnswered) =>
+    JSON.stringify(questionPicture(questions[0], true, isAnswered)),
+  );
+  expect(asked).not.toContain('fault');
+  expect(answered.includes('fault')).toBe(answer === 'no');
+});
 
 it('refuses an empty sheet, a cut link and a long run', async () => {
   const empty = sheetRun('lamport');

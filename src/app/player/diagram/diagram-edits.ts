@@ -10,6 +10,7 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { StrokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
 import type { Redrawing } from '../../../core/sim/strokes/strokes.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
+import type { Dot } from '../../../draw/diagram/space-time/content.ts';
 import {
   isLong,
   markableFlights,
@@ -20,6 +21,7 @@ import {
 import type { Layout } from '../../../draw/diagram/space-time/layout.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
+import { isOnDot } from '../../../story/marks/diagram-labels.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';
 import { type PlacedMark, placedMarks } from '../../../story/marks/placed-marks.ts';
 import type { Addition } from '../../../views/diagram/added-marks.ts';
@@ -43,7 +45,9 @@ export function replaceMarks(matches: (mark: PlacedMark) => boolean, ...added: r
   editMarks(session, strings.change, old, isBare && isLong(simulation) ? [WHOLE_RUN] : marks);
 }
 
-export function addTo({ dots }: Layout, { of, from, to }: Addition): void {
+export function addTo({ dots }: Layout, addition: Addition): void {
+  if (addition.of === 'cut') return cutAfter(addition.after.flatMap((dot) => dots[dot] ?? []));
+  const { of, from, to } = addition;
   const [start, end] = [dots[from], dots[to]];
   if (start === undefined || end === undefined) return;
   const mark: Mark =
@@ -51,6 +55,21 @@ export function addTo({ dots }: Layout, { of, from, to }: Addition): void {
       ? { ...markAt('arrow', end.event), on: eventQuery(currentRun(), start.event) }
       : { kind: 'frame', at: `${printDuration(start.at)}..${printDuration(Math.max(end.at, start.at + 1))}` };
   replaceMarks(() => false, mark);
+}
+
+function cutAfter(dots: readonly Dot[]): void {
+  const run = currentRun();
+  const marks = dots.map((dot) => ({ ...markOn('style', dot), text: [...new Set(dot.style).add('cut')].join(' ') }));
+  replaceMarks((mark) => mark.kind === 'style' && dots.some(({ events = [] }) => isOnDot(run, mark, events)), ...marks);
+}
+
+/** At a send, a mark without a process would be the message's. */
+export function markOn(kind: Mark['kind'], dot: Dot): Mark {
+  const { trace } = currentRun();
+  const event = dot.events?.find((id) => trace.kind(id) !== 'send');
+  return event === undefined
+    ? { ...markAt(kind, dot.event), on: trace.lanes[trace.lane(dot.event)] ?? '' }
+    : markAt(kind, event);
 }
 
 export function changeLine(line: StrokeLine, change: (line: StrokeLine) => StrokeLine): void {

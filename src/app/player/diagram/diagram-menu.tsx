@@ -17,6 +17,9 @@ import { EndChoices } from './end-choices.tsx';
 import { partMenu } from './part-menus.ts';
 import { useDiagram } from './use-diagram.ts';
 
+/** As in `$m_1$`, but not in “$20 or $30”. */
+const FORMULA = /\$[^$\s]*[_^\\][^$]*\$/;
+
 export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }) {
   const diagram = useDiagram();
   if (part === undefined) return <DiagramOptions />;
@@ -29,6 +32,11 @@ export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }
     ...(isShifted ? [{ title: strings.putBack, press: () => shift?.(undefined) }] : []),
   ];
   const { isTex } = diagram.choices;
+  const saveLabel = (text: string) => {
+    const turnsTex = !isTex && FORMULA.test(text);
+    if (turnsTex) setSwitches({ isTex: true });
+    save(isTex || turnsTex ? text.replaceAll('\n', LINE_BREAK) : labelOf(text.split('\n')));
+  };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from its controls
     <div className={css.menu} onKeyDown={closeOnEnter}>
@@ -38,7 +46,7 @@ export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }
         hasLines
         placeholder={strings.newLine}
         maxLength={maxLength}
-        onSave={(text) => save(isTex ? text.replaceAll('\n', LINE_BREAK) : labelOf(text.split('\n')))}
+        onSave={saveLabel}
         onEnter={closePopover}
       />
       {part.of === 'dot' && <ConcurrentEvents index={part.index} />}

@@ -18,11 +18,11 @@ type Flag = Exclude<keyof Switches, 'stamps' | 'coloursBy' | 'dashesBy'>;
 
 export function DiagramOptions() {
   const { run, choices, sheet, layout } = useDiagram();
-  const check = (id: Flag, title: string): Check => ({
+  const check = (id: Flag, title: string, instead?: Flag): Check => ({
     id,
     title,
     isOn: choices[id],
-    set: (isOn) => setSwitches({ [id]: isOn }),
+    set: (isOn) => setSwitches({ [id]: isOn, ...(instead && { [instead]: false }) }),
   });
   const grouping = (id: 'coloursBy' | 'dashesBy') =>
     (['sender', 'kind'] as const).map(
@@ -36,7 +36,8 @@ export function DiagramOptions() {
   const hasPhases = useMemo(() => phaseReaderOf(run) !== undefined, [run]);
   const isJudged = !choices.hasVerdict || layout?.content.order || layout?.content.cuts?.length;
   const labels = [
-    check('hasLetters', strings.letters),
+    check('hasLetters', strings.letters, 'hasNumbers'),
+    check('hasNumbers', strings.numbers, 'hasLetters'),
     ...(sheet ? [] : [check('hasSteps', strings.steps)]),
     check('hasWords', strings.words),
     ...(hasPhases ? [check('hasPhases', strings.phases)] : []),

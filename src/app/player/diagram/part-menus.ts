@@ -23,7 +23,7 @@ import { session } from '../../document/session/session.ts';
 import type { Check } from '../marks/check-list.tsx';
 import { addTyped, dropFault } from '../offers/fault-actions.ts';
 import { draw } from '../offers/sheet-actions.ts';
-import { changeLine, drawOn, markAt, replaceMarks, setLanes } from './diagram-edits.ts';
+import { changeLine, drawOn, markAt, markOn, replaceMarks, setLanes } from './diagram-edits.ts';
 import type { ShownDiagram } from './use-diagram.ts';
 
 export interface PartMenu {
@@ -106,11 +106,9 @@ function laneMenu(
 }
 
 function dotMenu(diagram: ShownDiagram, dot: Dot): PartMenu {
-  const { run, sheet, choices } = diagram;
+  const { run, sheet } = diagram;
   const { trace } = run;
   const event = dot.events?.find((id) => trace.kind(id) !== 'send') ?? dot.event;
-  // At a send, a label without a process is the message's.
-  const on = trace.kind(event) === 'send' ? choices.lanes[dot.lane] : undefined;
   const bound = (title: string, kind: 'from' | 'until') => ({
     title,
     press: () => replaceMarks((one) => one.kind === kind, markAt(kind, event)),
@@ -125,10 +123,7 @@ function dotMenu(diagram: ShownDiagram, dot: Dot): PartMenu {
       dot,
       'cut',
       (mark) => isOnDot(run, mark, dot.events ?? []),
-      {
-        ...markAt('label', event),
-        ...(on && { on }),
-      },
+      markOn('label', dot),
       localLine(run, event),
     ),
     actions: [

@@ -33,7 +33,9 @@ export function useDiagram(): ShownDiagram {
 function diagramOf(computed: Simulation): ShownDiagram {
   const run = withFirstPart(computed);
   const isSheet = run.protocol.logicalClock !== undefined;
-  const diagram = runDiagram(run, {}, isSheet);
+  // The first event turns a sheet to scale, which must not move its lanes.
+  const isEmpty = isSheet && run.trace.steps('stamp').length === 0;
+  const diagram = runDiagram(run, isEmpty ? { isToScale: true } : {}, isSheet);
   const { layout, choices } = diagram;
   return { ...diagram, run, sheet: isSheet && layout ? { layout, choices, strokes: strokesOf(run) } : undefined };
 }

@@ -21,6 +21,7 @@ export interface Switches {
   readonly stamps: ClockKind | 'none';
   readonly isBlank: boolean;
   readonly hasLetters: boolean;
+  readonly hasNumbers: boolean;
   readonly hasWords: boolean;
   readonly hasSteps: boolean;
   readonly hasRoutine: boolean;
@@ -77,6 +78,7 @@ function usualSwitches(run: Simulation): Switches {
     stamps: logicalClock ?? 'none',
     isBlank: false,
     hasLetters: false,
+    hasNumbers: false,
     // The messages of a clock only repeat their stamps.
     hasWords: logicalClock === undefined,
     hasSteps: true,

@@ -38,6 +38,9 @@ export interface Pointer {
 export interface DrawnCut {
   /** It is complete at this time. */
   readonly at: TrueTime;
+  /** Its protocol has recorded it. Otherwise an author has marked it. */
+  readonly isRecorded: boolean;
+  /** Its number, and its verdict. */
   readonly name: string | undefined;
   /** For each lane that it crosses, the dot that it passes behind or through. −1: it passes before all. */
   readonly places: readonly ({ readonly dot: number; readonly isThrough: boolean } | undefined)[];

@@ -11,7 +11,7 @@ import { circle, line, rect, type Shape } from '../../shapes.ts';
 import { passesThrough, type Segment, trackThrough, upTo } from '../../track.ts';
 import { arrowHue, DASHED, hueOf } from './content.ts';
 import { drawBars } from './draw-bars.ts';
-import { cutPoints, drawCrossings, drawCuts } from './draw-cuts.ts';
+import { drawCrossings, drawCuts } from './draw-cuts.ts';
 import type { Layout } from './layout.ts';
 import { drawRemark } from './rows/remarks.ts';
 
@@ -34,7 +34,7 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
     layout.fences.filter(({ from }) => from <= until),
   ];
   const pointers = layout.pointers.filter(({ from, to }) => Math.max(from, to) < dots.length);
-  const labelled = [...dots, ...arrows, ...fences, ...pointers];
+  const labelled = [...dots, ...arrows, ...fences, ...pointers, ...layout.cuts.filter(({ at }) => at <= until)];
   const overlaid = overlaidLines(layout);
   const lines = [...lanes.map(({ ends }) => ends), ...layout.arrows.map(({ points }) => points), ...overlaid];
   const backings = (parts: typeof labelled, crossing: typeof overlaid) =>
@@ -66,12 +66,10 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
 }
 
 /** The lines that the labels have not made room for. */
-function overlaidLines(layout: Layout): readonly (readonly Point[])[] {
-  const { content, remarks, fences, pointers } = layout;
+function overlaidLines({ remarks, fences, pointers, cuts }: Layout): readonly (readonly Point[])[] {
   return [
     ...[...remarks.filter(({ kind }) => kind === 'frame'), ...fences].map(({ box }) => outlineOf(box)),
-    ...pointers.map(({ points }) => points),
-    ...(content.cuts ?? []).map((cut) => cutPoints(layout, cut)),
+    ...[...pointers, ...cuts].map(({ points }) => points),
   ];
 }
 

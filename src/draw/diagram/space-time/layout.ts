@@ -15,18 +15,18 @@ import {
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Styled } from '../../../story/marks/diagram-labels.ts';
 import { FONTS } from '../../text.ts';
-import type { Segment } from '../../track.ts';
 import { pointOn, trackThrough } from '../../track.ts';
-import type { Arrow, Content, Dot } from './content.ts';
+import type { Content } from './content.ts';
 import { arrowHue } from './content.ts';
 import { dotLabels, type Label, WORDS_FONT, wordsLabel } from './labels.ts';
-import { type Fence, type PlacedPointer, placeOverlays } from './overlays.ts';
+import { type Overlays, placeOverlays } from './overlays.ts';
 import { type Placement, placeAll } from './place-all.ts';
 import type { Placed } from './place-events.ts';
 import { placeFrames } from './place-frames.ts';
+import type { PlacedLabel, PlacedParts } from './placed-parts.ts';
 import { placeRows } from './rows/place-rows.ts';
 import { type PlacedRemark, remarkLabelBox } from './rows/remarks.ts';
-import { type SpacingOptions, spacingFor } from './spacing.ts';
+import { type Spacing, type SpacingOptions, spacingFor } from './spacing.ts';
 import { type Turning, turningOf } from './turning.ts';
 
 export interface LayoutOptions extends SpacingOptions {
@@ -35,20 +35,11 @@ export interface LayoutOptions extends SpacingOptions {
   readonly hasRows?: boolean;
 }
 
-export interface PlacedLabel extends Label {
-  readonly box: Box;
-}
-
-export interface Layout extends Turning {
+export interface Layout extends PlacedParts, Overlays, Turning {
   readonly content: Content;
   readonly bounds: Box;
   readonly title: PlacedLabel | undefined;
-  readonly lanes: readonly { readonly ends: Segment; readonly label: PlacedLabel | undefined }[];
-  readonly dots: readonly (Dot & Point & { readonly label: PlacedLabel | undefined })[];
-  readonly arrows: readonly (Arrow & { readonly points: readonly Point[]; readonly label: PlacedLabel | undefined })[];
   readonly remarks: readonly PlacedRemark[];
-  readonly fences: readonly Fence[];
-  readonly pointers: readonly PlacedPointer[];
   readonly isDown: boolean;
   /** How many labels of messages have no place. */
   readonly unplaced: number;
@@ -76,7 +67,6 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   const withBox = (label: Label | undefined, box: Box | undefined) => label && box && { ...label, box: turnedBox(box) };
   const { names, ofDots, ofArrows, ofRemarks } = labelsOf(content, hasRows, turning.isUpright);
   const spacing = spacingFor(content, options, sizesOf([...names, ...ofArrows]));
-  const { step, length } = spacing;
   const sizes = {
     names: sizesOf(names),
     remarks: sizesOf(ofRemarks),
@@ -86,14 +76,8 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   const placement = (hasRows ? placeRows : placeAll)(content, sizes, spacing);
   const { across, placed, words, stretch } = placement;
   const onLane = (lane: number, x: number): Point => ({ x, y: across[lane] ?? 0 });
-  const boxes = [...placed.obstacles, ...words.boxes.filter((box) => box !== undefined)];
-  const used = boxes.length > 0 ? boundsOf(boxes) : { x: 0, width: length / 2 };
   const zoom = isToScale ? stretch : 1;
-  const start = Math.min(used.x - 2 * MARGIN, hasRoomToDraw ? -SHEET_START * zoom : Infinity);
-  const end = Math.max(
-    used.x + used.width + 3 * MARGIN,
-    hasRoomToDraw ? Math.max(length * zoom, (placed.dots.at(-1)?.x ?? 0) + (isToScale ? 0 : 4 * step)) : 0,
-  );
+  const [start, end] = laneEnds(placement, spacing, hasRoomToDraw);
   const axis = axisOf(content, placed, [hasRoomToDraw ? -1 : start, end]);
   const parts = {
     remarks: remarksOf(content, placement, ofRemarks, { ...turning, axis }),
@@ -139,6 +123,22 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   };
 }
 
+/** The lanes of a sheet that is to scale begin at the same place, whatever is drawn on it. */
+function laneEnds(
+  { placed, words, stretch }: Placement,
+  { step, length, isToScale }: Spacing,
+  hasRoomToDraw = false,
+): readonly [start: number, end: number] {
+  const boxes = [...placed.obstacles, ...words.boxes.filter((box) => box !== undefined)];
+  const used = boxes.length > 0 ? boundsOf(boxes) : { x: 0, width: length / 2 };
+  const [start, end] = [used.x - 2 * MARGIN, Math.max(0, used.x + used.width + 3 * MARGIN)];
+  if (!hasRoomToDraw) return [start, end];
+  const last = placed.dots.at(-1)?.x ?? 0;
+  return isToScale
+    ? [-SHEET_START * stretch, Math.max(end, length * stretch, last)]
+    : [Math.min(start, -SHEET_START), Math.max(end, length, last + 4 * step)];
+}
+
 /** Without rows there are only frames, and their words wrap to fit. */
 function remarksOf(
   content: Content,
@@ -182,7 +182,7 @@ function labelsOf(content: Content, hasRows: boolean | undefined, isUpright: boo
 }
 
 function boundsOfAll(
-  parts: Pick<Layout, 'lanes' | 'dots' | 'arrows' | 'remarks' | 'fences' | 'pointers'>,
+  parts: Pick<Layout, 'lanes' | 'dots' | 'arrows' | 'remarks' | 'fences' | 'pointers' | 'cuts'>,
   around: Size = NO_SIZE,
 ): Box {
   const { lanes, arrows, remarks, fences, pointers } = parts;

@@ -1,4 +1,4 @@
-/** Places what lies over a finished diagram and moves nothing: the fences of partitions, and the author's own arrows. */
+/** Places what lies over a finished diagram and moves nothing: the fences of partitions, cuts, and the author's own arrows. */
 
 import { group, least, range } from 'd3';
 import { partition } from '#strings/scene.ts';
@@ -11,27 +11,43 @@ import {
   distance,
   overlaps,
   type Point,
+  type Size,
 } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { besideTrack } from '../../label-place.ts';
 import { passesThrough, trackThrough } from '../../track.ts';
-import type { Content, Pointer } from './content.ts';
+import type { Content, DrawnCut, Pointer } from './content.ts';
 import { type Label, WORDS_FONT, wordsLabel } from './labels.ts';
-import type { Layout, PlacedLabel } from './layout.ts';
+import { cutPoints } from './place-cuts.ts';
+import type { PlacedLabel, PlacedParts } from './placed-parts.ts';
+import type { PlacedRemark } from './rows/remarks.ts';
 import type { Turning } from './turning.ts';
 
-export interface Fence {
+interface Fence {
   readonly from: TrueTime;
   readonly box: Box;
   readonly label: PlacedLabel | undefined;
 }
 
-export interface PlacedPointer extends Pointer {
+interface PlacedPointer extends Pointer {
   readonly points: readonly Point[];
   readonly label: PlacedLabel | undefined;
 }
 
-type Parts = Pick<Layout, 'lanes' | 'dots' | 'arrows'>;
+interface PlacedCut extends DrawnCut {
+  readonly points: readonly Point[];
+  readonly label: PlacedLabel | undefined;
+}
+
+export interface Overlays {
+  readonly fences: readonly Fence[];
+  readonly pointers: readonly PlacedPointer[];
+  readonly cuts: readonly PlacedCut[];
+}
+
+interface Parts extends PlacedParts {
+  readonly remarks: readonly PlacedRemark[];
+}
 
 /** With time along x. */
 interface Plane extends Turning {
@@ -41,14 +57,16 @@ interface Plane extends Turning {
 
 /** How far a fence reaches beyond its lanes, and begins before its time. A lost message's cross is inside it. */
 const FENCE = { across: 26, along: 7 };
+/** How far beyond its ends a cut's label may stand. */
+const BEYOND = [2, 20, 38];
 const CURVE = { points: 16, bow: 0.16, least: 14, most: 44, gap: 5 };
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8];
 const DOT = { width: 14, height: 14 };
 
-export function placeOverlays(content: Content, parts: Parts, plane: Plane): Pick<Layout, 'fences' | 'pointers'> {
-  const { lanes, dots, arrows } = parts;
+export function placeOverlays(content: Content, parts: Parts, plane: Plane): Overlays {
+  const { lanes, dots, arrows, remarks } = parts;
   const lines = [...lanes.map(({ ends }) => ends), ...arrows.map(({ points }) => points)];
-  const taken = [...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.box ?? []);
+  const taken = [...lanes, ...dots, ...arrows, ...remarks].flatMap(({ label }) => label?.box ?? []);
   const covered = (box: Box) =>
     2 * taken.filter((other) => overlaps(box, other)).length +
     2 * dots.filter((dot) => overlaps(box, boxAt(dot, DOT))).length +
@@ -76,7 +94,13 @@ export function placeOverlays(content: Content, parts: Parts, plane: Plane): Pic
       label: place(wordsLabel(pointer.words, WORDS_FONT, 'accent'), (size) => beside(points, size)),
     };
   });
-  return { fences, pointers };
+  const cuts = (content.cuts ?? []).map((cut) => {
+    const points = cutPoints(content, parts, plane, cut);
+    const label = wordsLabel(cut.name ? { text: cut.name } : undefined, WORDS_FONT, 'accent');
+    const ends = points.map(plane.unturned);
+    return { ...cut, points, label: place(label, (size) => atEnds(ends, plane.turnedSize(size)).map(plane.turnedBox)) };
+  });
+  return { fences, pointers, cuts };
 }
 
 /** As on the timeline, each group of adjacent lanes is fenced in, on every side but the first. */
@@ -96,10 +120,20 @@ function fenceBoxes({ walls = [] }: Content, { across, axis }: Plane) {
 }
 
 /** Just outside the two long edges, from the start on. */
-function alongEdges(box: Box, { width, height }: Pick<Box, 'width' | 'height'>): readonly Box[] {
+function alongEdges(box: Box, { width, height }: Size): readonly Box[] {
   return range(box.x, Math.max(box.x + 1, box.x + box.width - width), 20).flatMap((x) =>
     [box.y + box.height + 2, box.y - height - 2].map((y) => ({ x, y, width, height })),
   );
+}
+
+/** Beyond the last lane or the first, as near as other labels allow. */
+function atEnds(points: readonly Point[], size: Size): readonly Box[] {
+  const [first, last] = [points[0], points.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  return BEYOND.map((far) => far + size.height / 2).flatMap((far) => [
+    boxAt({ x: last.x, y: last.y + far }, size),
+    boxAt({ x: first.x, y: first.y - far }, size),
+  ]);
 }
 
 /** It bows, so that it is not taken for a message. */

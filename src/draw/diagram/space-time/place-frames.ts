@@ -1,7 +1,7 @@
 /** Places frames around the events of a diagram without rows. They move nothing. Time runs along x. */
 
 import { sort } from 'd3';
-import { type Box, boundsOf, boxAt, type Size } from '../../../core/base/geometry.ts';
+import { type Box, boundsOf, boxAt, padded, type Size } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Content } from './content.ts';
@@ -41,15 +41,21 @@ export function placeFrames(
   });
 }
 
-/** Around the dots of a span, or at its times if it has none. */
+/** Around the dots of a span, and their labels as far as no other dot is near. Without dots, it stands at its times. */
 function extentOf(
   { dots }: Content,
   placed: Placement['placed'],
   { from, to }: TimeSpan,
   axis: (at: TrueTime) => number,
 ): Pick<Box, 'x' | 'width'> {
-  const xs = placed.dots.filter((_, dot) => dots[dot] && dots[dot].at >= from && dots[dot].at <= to).map(({ x }) => x);
-  const [x, end] =
-    xs.length > 0 ? [Math.min(...xs) - REACH.along, Math.max(...xs) + REACH.along] : [axis(from), axis(to)];
-  return { x, width: end - x };
+  const [first, last] = [dots.findIndex(({ at }) => at >= from), dots.findLastIndex(({ at }) => at <= to)];
+  if (first < 0 || last < first) return { x: axis(from), width: axis(to) - axis(from) };
+  const inside = <Part>(parts: readonly (Part | undefined)[]) =>
+    parts.slice(first, last + 1).filter((part) => part !== undefined);
+  const tight = boundsOf(inside(placed.dots).map((dot) => boxAt(dot, { width: 2 * REACH.along, height: 0 })));
+  const wide = boundsOf([tight, ...inside(placed.labels).map((box) => padded(box, PADDING / 2))]);
+  const [before = -Infinity, after = Infinity] = [placed.dots[first - 1]?.x, placed.dots[last + 1]?.x];
+  const x = Math.min(tight.x, Math.max(wide.x, (before + tight.x + REACH.along) / 2));
+  const end = tight.x + tight.width;
+  return { x, width: Math.max(end, Math.min(wide.x + wide.width, (after + end - REACH.along) / 2)) - x };
 }

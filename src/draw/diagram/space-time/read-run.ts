@@ -14,13 +14,14 @@ import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import type { Joined } from '../../../story/drawn/dots.ts';
 import { asWritten, authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
 import { type MarkTarget, placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
+import { texAsText } from '../../../story/marks/tex-text.ts';
 import { withNames } from '../../../story/names.ts';
 import { writtenTitle } from '../../../story/title.ts';
 import { wallsOf } from '../../timeline/faults/walls.ts';
 import { joinLabels } from '../../timeline/labels/step-labels.ts';
 import type { DiagramChoices } from './choices.ts';
 import { chosenFlights, joinedEvents, stepWords } from './chosen-events.ts';
-import type { Arrow, Content, Dot, Pointer, Remark } from './content.ts';
+import type { Arrow, Content, Dot, Pointer, Remark, Words } from './content.ts';
 import { messageWords, withLooks } from './message-looks.ts';
 import { phaseFrames } from './read-phases.ts';
 import { cutsOn, orderOn } from './read-verdicts.ts';
@@ -57,10 +58,17 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
   const lanes = joined.map(([event]) => laneOf(trace.lane(event)));
   const stamps = stampsOf(run, choices, { joined, lanes, arrows });
   const byLane = sort(lanes.keys(), (dot) => lanes[dot]);
+  const laneNames = choices.lanes.map((id) => laneWords(run, id));
+  const countedName = (dot: number) => {
+    if (choices.hasLetters) return { text: letterOf(byLane.indexOf(dot)) };
+    const lane = lanes[dot] ?? 0;
+    const number = lanes.slice(0, dot + 1).filter((other) => other === lane).length;
+    return choices.hasNumbers ? numberedName(laneNames, lane, number) : undefined;
+  };
   const dots = joined.map((events, dot): Dot => {
     const [event] = events;
     const { name, ...styled } = authored(run, (mark) => isOnDot(run, mark, events), localLine(run, event));
-    const words = name ?? { text: choices.hasLetters ? letterOf(byLane.indexOf(dot)) : dotWords(run, events, choices) };
+    const words = name ?? countedName(dot) ?? { text: dotWords(run, events, choices) };
     const barTo = dotOf.get(placedMarks(run).findLast((mark) => isBarFrom(mark, events))?.event ?? -1) ?? -1;
     return {
       barTo: barTo > dot && lanes[barTo] === lanes[dot] ? barTo : undefined,
@@ -72,11 +80,11 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
       stamp: stamps[dot],
       ...styled,
       isCrash: events.every((id) => trace.kind(id) === 'crash'),
-      isTold: name === undefined && !choices.hasLetters,
+      isTold: name === undefined && !choices.hasLetters && !choices.hasNumbers,
       isBlank: choices.isBlank,
     };
   });
-  const drawn = { dots, arrows, lanes: choices.lanes.map((id) => laneWords(run, id)) };
+  const drawn = { dots, arrows, lanes: laneNames };
   // An exercise keeps its answers to itself.
   const judged = { ...choices, hasVerdict: choices.hasVerdict && !choices.isBlank };
   return {
@@ -100,6 +108,14 @@ function dotWords(run: Simulation, events: Joined, { hasSteps, isBlank }: Diagra
 /** a to z, then aa, ab and so on. */
 function letterOf(index: number): string {
   return ALPHABET.charAt(Math.floor(index / ALPHABET.length) - 1) + ALPHABET.charAt(index % ALPHABET.length);
+}
+
+/** p₁, p₂ and so on where the lanes' names end in different letters, as “Process P” does. Otherwise a₁, b₁ and so on. */
+function numberedName(lanes: readonly Words[], lane: number, number: number): Words {
+  const letters = lanes.map(({ text }) => /(?:^|\s)([a-z])$/i.exec(text)?.[1]?.toLowerCase());
+  const isTaken = letters.every((one, index) => one !== undefined && letters.indexOf(one) === index);
+  const tex = `$${isTaken ? letters[lane] : letterOf(lane)}_{${number}}$`;
+  return { text: texAsText(tex), lines: [{ text: texAsText(tex), tex }] };
 }
 
 function outagesOf(trace: Trace, { lanes, from, to }: DiagramChoices): Content['outages'] {

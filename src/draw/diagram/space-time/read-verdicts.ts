@@ -1,9 +1,10 @@
 /** Puts a run's cuts, and the verdicts on them and on its bars, onto the dots and arrows of its diagram. */
 
+import * as strings from '#strings/drawn.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { judgeBars } from '../../../story/drawn/bars.ts';
-import { type Cut, markedCuts, recordedCuts, wayAcross } from '../../../story/drawn/cuts.ts';
+import { type Cut, markedCuts, recordedCuts, sentBackwards, wayAcross } from '../../../story/drawn/cuts.ts';
 import type { DiagramChoices } from './choices.ts';
 import type { Content, DrawnCut, DrawnOrder } from './content.ts';
 
@@ -14,6 +15,12 @@ export function cutsOn(run: Simulation, choices: DiagramChoices, { dots, arrows 
   const { trace, protocol } = run;
   const marked = markedCuts(run, choices);
   const recorded = protocol.cut ? recordedCuts(trace, protocol.cut, choices.to) : [];
+  const labelOf = (cut: Cut, index: number) => {
+    const number = marked.length > 1 ? String(index + 1) : undefined;
+    if (!choices.hasVerdict) return number;
+    const verdict = sentBackwards(trace, cut).length === 0 ? strings.consistentCut : strings.inconsistentCut;
+    return number ? `${number}: ${verdict}` : verdict;
+  };
   const drawn = (cut: Cut, index: number): DrawnCut => {
     const isRecorded = index >= marked.length;
     const counts = (send: EventId) => !isRecorded || protocol.cut?.messages.includes(trace.word(send));
@@ -22,7 +29,8 @@ export function cutsOn(run: Simulation, choices: DiagramChoices, { dots, arrows 
     const going = (way: string) => arrows.flatMap(({ send, to }, arrow) => (wayOf(send, to) === way ? arrow : []));
     return {
       at: Math.min(choices.to, trace.at(Math.max(...cut.values()))),
-      name: !isRecorded && marked.length > 1 ? String(index + 1) : undefined,
+      isRecorded,
+      name: isRecorded ? undefined : labelOf(cut, index),
       places: choices.lanes.map((id, lane) => {
         const last = cut.get(trace.lanes.indexOf(id));
         if (last === undefined) return undefined;

@@ -4,7 +4,7 @@ import { type Box, boundsOf, boxAt, centreOf, padded, type Size } from '../../..
 import { soft } from '../../../colors.ts';
 import { line, rect, type Shape } from '../../../shapes.ts';
 import type { Content, Remark } from '../content.ts';
-import type { PlacedLabel } from '../layout.ts';
+import type { PlacedLabel } from '../placed-parts.ts';
 import { JUT } from './row-lanes.ts';
 
 export interface PlacedRemark extends Remark {

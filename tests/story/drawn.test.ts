@@ -1,0 +1,84 @@
+/** The verdicts on the cuts and bars that an author has drawn. */
+import { describe, expect, it } from 'vitest';
+import { readOperation } from '../../src/story/drawn/read-operation.ts';
+import { drawnText } from '../../src/story/drawn/tell-drawn.ts';
+import { bar, cutAfter, FORWARDED, OVERTAKEN, sheetRun } from '../support/sheet.ts';
+
+const verdictOn = (...lines) => drawnText(sheetRun('vector', ...lines.flat()));
+
+describe('a label', () => {
+  it.each(['Wx1', 'W(x)=1', 'write x=1', 'W(x)1', 'w(x, 1)', 'W₁(x)1', 'put(x,1)', 'set(x, 1) ⇒ ok', 'Write x ← 1'])(
+    '%s writes 1 to x',
+    (label) => expect(readOperation(label)).toEqual({ op: 'write', key: 'x', value: '1' }),
+  );
+
+  it.each(['Rx1', 'R(x)=1', 'read x=1', 'R(x):1', 'get(x) → 1', 'read(x) returns 1', 'R2(x)1'])(
+    '%s reads 1 from x',
+    (label) => expect(readOperation(label)).toEqual({ op: 'read', key: 'x', value: '1' }),
+  );
+
+  it.each([
+    ['write(5)', { op: 'write', key: '', value: '5' }],
+    ['R(x)NIL', { op: 'read', key: 'x', value: null }],
+    ['write x=-1.5', { op: 'write', key: 'x', value: '-1.5' }],
+    ['cas(x, 0, 3) ⇒ error', { op: 'cas', key: 'x', expected: '0', value: '3', isRefused: true }],
+  ])('%s is understood', (label, operation) => expect(readOperation(label)).toEqual(operation));
+
+  it.each(['read(x)', 'Release', 'wait', 'write x=x+1', 'read x y z', ''])('“%s” is not understood', (label) =>
+    expect(readOperation(label)).toBeUndefined(),
+  );
+});
+
+describe('bars', () => {
+  const write = bar('S1', 100, 500, 'Wx1');
+
+  it('are linearizable if the old value is read while the write is under way', () => {
+    expect(verdictOn(write, bar('S2', 150, 250, 'Rx0'), bar('S3', 300, 400, 'Rx1'))).toBe(
+      'Linearizable, in this order: Rx0; Wx1; Rx1. Assumed at the start: x = 0.',
+    );
+  });
+
+  it('contradict each other if the old value is read after the new one', () => {
+    expect(verdictOn(write, bar('S2', 150, 250, 'Rx1'), bar('S3', 300, 400, 'Rx0'))).toMatch(
+      /^Not linearizable: .* both “Rx1” of Process B and “Rx0” of Process C\./,
+    );
+  });
+
+  it('do not explain a value that nobody writes', () => {
+    expect(verdictOn(write, bar('S2', 150, 250, 'Rx7'))).toMatch(/^Not linearizable: .*“Rx7” of Process B/);
+  });
+
+  it('keep their registers apart', () => {
+    expect(verdictOn(write, bar('S2', 600, 700, 'Ry0'))).toMatch(/^Linearizable/);
+    expect(verdictOn(write, bar('S2', 600, 700, 'Rx0'))).toMatch(/^Not linearizable/);
+  });
+
+  it('are not judged while a label is missing or not understood', () => {
+    expect(verdictOn(write, bar('S2', 150, 250, 'peek x'))).toContain('“peek x” was not understood');
+    expect(verdictOn(write, bar('S2', 150, 250, ''))).toContain('one of Process B has no label');
+  });
+
+  it('get no verdict if none is an operation', () => {
+    expect(verdictOn(bar('S1', 100, 500, 'critical section'))).toBeUndefined();
+  });
+});
+
+describe('a cut', () => {
+  it.each(['no-stamps', 'vector', 'lamport'])('includes all the events of its dot, with %s', (stamps) => {
+    expect(verdictOn(FORWARDED, cutAfter('S1', 'S2', 'S3'), `mark diagram at=start text=${stamps}`)).toBe(
+      'The cut is consistent: no message crosses it backwards.',
+    );
+  });
+
+  it('names the message that crosses it backwards', () => {
+    expect(verdictOn(FORWARDED, cutAfter('S2'), 'mark label at="first send" text=m1')).toBe(
+      'The cut is not consistent: Process B receives “m1” before the cut, but Process A sends it after the cut.',
+    );
+  });
+
+  it('takes the place of the verdict on broadcasts, as bars do', () => {
+    expect(verdictOn(OVERTAKEN)).toContain('FIFO');
+    expect(verdictOn(OVERTAKEN, 'mark style at="first receive" text=cut')).not.toContain('FIFO');
+    expect(verdictOn(OVERTAKEN, bar('S1', 11, 22, 'Wx1'))).not.toContain('FIFO');
+  });
+});
