@@ -91,6 +91,29 @@ test('a cut is dragged past all lanes, and a drag from a labelled event keeps it
   await expect(parts(page, 'dot').first()).toHaveAccessibleName(/e₁/);
 });
 
+test('a label after a missed drag changes nothing, and a bar begins at a send', async ({ page }) => {
+  await page.goto('./#/dns/walk~t=0&view=diagram');
+  await press(page, 'Options');
+  await press(page, 'Draw your own diagram', 'link');
+  await expect(parts(page, 'lane')).toHaveCount(3);
+  await page.waitForLoadState('networkidle');
+  const send = await onLane(page, 0, 200);
+  await drag(page, send, await onLane(page, 1, 300));
+  await expect(parts(page, 'arrow')).toBeFocused();
+  await page.keyboard.type('ok\n');
+  await expect(page).toHaveURL(/text=ok/);
+  const address = page.url();
+  await drag(page, send, [send[0] + 30, send[1] + 45]);
+  await page.keyboard.type('post a reply');
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  expect(page.url()).toBe(address);
+  await drag(page, send, await onLane(page, 0, 600));
+  await expect(page).toHaveURL(/mark_bar/);
+  await page.keyboard.type('in doubt\n');
+  await expect(parts(page, 'dot').first()).toHaveAccessibleName(/in doubt/);
+  await expect(parts(page, 'arrow')).toHaveAccessibleName(/ok$/);
+});
+
 test('bars are judged, set as homework and answered', async ({ page }) => {
   await page.goto('./#/vector/blank-sheet', { waitUntil: 'networkidle' });
   for (const [lane, text] of ['Wx1', 'read x=0'].entries()) {

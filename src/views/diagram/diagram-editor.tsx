@@ -1,6 +1,6 @@
 /** The plain diagram with its handles. On a sheet, the pointer also draws. */
 
-import { useMemo, useState } from 'react';
+import { type KeyboardEvent, useMemo, useState } from 'react';
 import type { Point } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { drawLaneNames, drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';
@@ -55,6 +55,7 @@ export function DiagramEditor(props: EditorProps) {
       follows={playhead === undefined ? undefined : placeOfTime(layout, playhead)}
       role="group"
       {...handlers}
+      {...(sheet && { tabIndex: -1, onKeyDown: keepTyping })}
     >
       <g transform={`translate(${-bounds.x} ${-bounds.y})`} ref={sheet && keepTouches}>
         {sheet && (
@@ -82,6 +83,13 @@ export function DiagramEditor(props: EditorProps) {
 export function placeOfTime({ pointAt, bounds }: Layout, at: TrueTime): Point {
   const { x, y } = pointAt(0, at);
   return { x: x - bounds.x, y: y - bounds.y };
+}
+
+/** A label that is typed after a drag has missed must not run the page's shortcuts. */
+function keepTyping(event: KeyboardEvent): void {
+  if (event.target !== event.currentTarget || event.key.length > 1 || event.ctrlKey || event.metaKey) return;
+  event.stopPropagation();
+  event.preventDefault();
 }
 
 /** A finger on a lane draws, and elsewhere it scrolls. `touch-action` has no effect inside an SVG. */

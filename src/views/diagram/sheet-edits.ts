@@ -41,14 +41,15 @@ export function pressed(sheet: Sheet, point: Point): Redrawing {
   return { erased: [], stroke: { from: freeSpot(sheet, sheet.layout.spotAt(point)) } };
 }
 
-/** Along its lane a dot moves, and a drag from an empty place or onto a dot is a bar. Any other drag sends a message. */
+/** Along its lane a dot moves. A drag from an empty place, onto a dot or too far for a move is a bar. Any other drag sends a message. */
 export function dragged(sheet: Sheet, { start, end, hasLeft }: Drag): Redrawing | undefined {
   const { layout } = sheet;
   const held = dotAt(layout, start);
   const from = held ?? layout.spotAt(start);
   const to = layout.spotAt(end);
   const isOnLaterDot = (dotAt(layout, end)?.at ?? 0) > from.at;
-  if (held && to.lane === from.lane && !hasLeft && !isOnLaterDot) return moved(sheet, held, to.at);
+  const move = held && to.lane === from.lane && !hasLeft && !isOnLaterDot && moved(sheet, held, to.at);
+  if (move) return move;
   if (to.lane === from.lane && (to.at <= from.at || distanceToLane(layout, to.lane, end) > 2 * REACH)) return undefined;
   return (to.lane === from.lane && !hasLeft ? barred : sent)(sheet, from, dotAt(layout, end) ?? to);
 }

@@ -42,7 +42,7 @@ export function usePointer(
   };
   const pointOf = (event: PointerEvent): Point => {
     const { x, y } = pointIn(event.currentTarget, event);
-    const corner = (event.currentTarget as SVGSVGElement).viewBox.baseVal; // the handlers are the SVG's
+    const corner = svgOf(event).viewBox.baseVal;
     return { x: x + corner.x + layout.bounds.x, y: y + corner.y + layout.bounds.y };
   };
   const { handlers } = useDrag({
@@ -80,6 +80,8 @@ export function usePointer(
       const end = pointOf(event);
       const isOnLane = grip.isOnLane && !(sheet && takesLabel(sheet, { ...grip, end }));
       const handle = moved ? undefined : handleAt(layout, handles, start);
+      // Typing labels only what this drag draws, and not the part on which it began.
+      if (moved && !held) svgOf(event).focus({ preventScroll: true });
       if (handle) onOpen(handle, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
       else if (held) onShift(held, shiftOf(layout, held, { x: end.x - start.x, y: end.y - start.y }));
       else if (sheet && isOnLane && moved) draw(dragged(sheet, { ...grip, end }));
@@ -90,6 +92,10 @@ export function usePointer(
   });
   const drawn = latest && ('of' in latest ? addedPart(layout, latest) : sheet && drawnPart(sheet, latest));
   return { preview, drawn, handlers };
+}
+
+function svgOf({ currentTarget }: PointerEvent): SVGSVGElement {
+  return currentTarget as SVGSVGElement; // it has the handlers
 }
 
 /** A bar has the label of its first event. So from a labelled event, the drag adds an arrow, which has its own. */

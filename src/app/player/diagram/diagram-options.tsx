@@ -2,12 +2,14 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/diagram.ts';
+import { drawYourOwn } from '#strings/sheet.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { needsRows, type Switches } from '../../../draw/diagram/space-time/choices.ts';
 import { phaseReaderOf } from '../../../draw/diagram/space-time/read-phases.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { type Check, CheckList } from '../marks/check-list.tsx';
 import { targetTitle } from '../marks/mark-words.ts';
 import { isSpanMark, replaceMarks, SLIDE_MESSAGES, setLanes, setSwitches, spanFromPlayhead } from './diagram-edits.ts';
@@ -81,6 +83,7 @@ export function DiagramOptions() {
           </button>
         )}
         <SetAsHomework />
+        {!sheet && <a href={`#/vector/${BLANK_SHEET}`}>{drawYourOwn}</a>}
       </div>
     </>
   );
