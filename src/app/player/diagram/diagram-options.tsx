@@ -10,6 +10,7 @@ import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
+import { closePopover } from '../../document/session/ui.ts';
 import { type Check, CheckList } from '../marks/check-list.tsx';
 import { targetTitle } from '../marks/mark-words.ts';
 import { isSpanMark, replaceMarks, SLIDE_MESSAGES, setLanes, setSwitches, spanFromPlayhead } from './diagram-edits.ts';
@@ -56,7 +57,7 @@ export function DiagramOptions() {
     }),
   );
   const spacings = [
-    ...(choices.hasRows ? [] : [check('isToScale', strings.toScale)]),
+    ...(choices.hasRows || (sheet && layout?.dots.length === 0) ? [] : [check('isToScale', strings.toScale)]),
     ...(needsRows(run) ? [] : [check('hasRows', strings.rows)]),
   ];
   const messages = useMemo(() => messageChecks(run), [run]);
@@ -83,7 +84,11 @@ export function DiagramOptions() {
           </button>
         )}
         <SetAsHomework />
-        {!sheet && <a href={`#/vector/${BLANK_SHEET}`}>{drawYourOwn}</a>}
+        {!sheet && (
+          <a href={`#/vector/${BLANK_SHEET}`} onClick={closePopover}>
+            {drawYourOwn}
+          </a>
+        )}
       </div>
     </>
   );
