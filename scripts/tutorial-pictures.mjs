@@ -32,7 +32,7 @@ async function follow(page) {
   await page.mouse.down();
   await page.mouse.move(x + 30 + DRAG_PX, y + 8, { steps: 3 });
   await page.mouse.up();
-  await told('work is done');
+  await told('Coordinator crashes');
   await shoot(page, 'drag');
 
   await button('Undo').click();
