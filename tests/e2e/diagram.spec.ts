@@ -136,6 +136,12 @@ test('a long run opens around its fault, and its span is dragged', async ({ page
   await expect.poll(count).toBe(dragged);
 });
 
+test('a run that plays towards its span shows the whole of it meanwhile', async ({ page }) => {
+  await page.goto('./#/raft/leader-crashes~view=diagram');
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(parts(page, 'arrow').first()).toBeAttached();
+});
+
 test('a frame and an arrow that is not a message are dragged, labelled and deleted', async ({ page }) => {
   await page.goto('./#/dns/walk~t=0&view=diagram', { waitUntil: 'networkidle' });
   const dot = (index) => centre(parts(page, 'dot').nth(index).locator('path'));

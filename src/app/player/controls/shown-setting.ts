@@ -22,6 +22,8 @@ export function shownSetting(run: Subject, setting: Setting): ShownSetting | und
   const process = 'process' in setting ? setting.process : undefined;
   if (process !== undefined && ![...processes, ...clients].includes(process)) return undefined;
   const shown = byKind(run, setting);
+  // Processes with names of their own are not counted.
+  if ('count' in setting && shown.kind === 'slider' && shown.value === 0 && setting.range.from > 0) return undefined;
   return { ...shown, title: withNames(run, shown.title) };
 }
 

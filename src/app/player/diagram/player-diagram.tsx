@@ -1,4 +1,4 @@
-/** The plain diagram in the player. It builds up while the run plays or is presented, and is whole otherwise. */
+/** The plain diagram in the player. It builds up while the run plays its span or is presented, and is whole otherwise. */
 
 import { useMemo } from 'react';
 import { flushSync } from 'react-dom';
@@ -63,7 +63,7 @@ function Picture() {
   const builtUp = useMemo(() => draw(step), [draw, step]);
   const head = useMemo(() => layout && drawLaneNames(layout), [layout]);
   if (layout === undefined) return <FittedDrawing drawing={builtUp} />;
-  if (isVeiled || (isPlaying && layout.dots.length > 0))
+  if (isVeiled || (isPlaying && layout.dots.length > 0 && cursor >= choices.from))
     return (
       <FittedDrawing
         drawing={builtUp}

@@ -56,7 +56,8 @@ export function placeEvents(content: Content, lanes: Lanes, pace: Pace): Placed 
   const board = { pieces: [] as Piece[], lines: [] as Route[] };
   const dots: Added[] = [];
   const routes = new Map<Arrow | undefined, Route>();
-  const reach = 2 * Math.max(DOT.width, ...lanes.labels.map(([box]) => box?.width ?? 0));
+  // A new label can make an earlier one step to the far side of its dot.
+  const reach = 3 * Math.max(DOT.width, ...lanes.labels.map(([box]) => box?.width ?? 0));
   let last = { x: 0, at: content.span.from };
   let room = 0;
   for (const stop of stopsOf(content)) {
