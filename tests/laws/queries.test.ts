@@ -44,3 +44,10 @@ describe.each(labProtocols)('a query of $id', (protocol) => {
     }
   });
 });
+
+it('accepts a test for the word “none” in a field that holds it', () => {
+  const run = galleryRun('dns/negative');
+  const { value, mistakes } = readEvent('first send Result status=none', queryNames(run));
+  expect(eventOf(run, value)).toBeGreaterThan(0);
+  expect(atOnce(checkQuery(queryOfEvent(value), mistakes, run)).warning).toBeUndefined();
+});

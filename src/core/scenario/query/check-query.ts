@@ -134,8 +134,12 @@ function checkEvents(events: Events, evidence: RunEvidence): void {
     const field = typedEventField(events, path.join('.'), evidence);
     if ('field' in value) applied(by, [field, typedEventField(events, value.field, evidence)], evidence);
     // A list is compared as its text.
-    else if ('text' in value && (field.type !== 'list' || value.number !== undefined))
-      applied(by, [field, typedConstant(value.number ?? tested(value.text) ?? null, value.unit)], evidence);
+    else if ('text' in value && (field.type !== 'list' || value.number !== undefined)) {
+      // In a test of a field, `none` also finds the word.
+      const isWord = value.text === 'none' && field.field && evidence.examplesOf?.(field.field).includes('none');
+      const constant = value.number ?? (isWord ? 'none' : tested(value.text)) ?? null;
+      applied(by, [field, typedConstant(constant, value.unit)], evidence);
+    }
   }
 }
 
