@@ -32,12 +32,9 @@ export function straysOf(story: Story, grid: Grid, drawn: readonly RoutedArrow[]
       return [];
     const em = Math.min(grid.em, footer.height / 1.5);
     const width = (ems(outside?.name ?? '') + 1) * em;
+    const half = width / 2 + 1; // with its outline
     const start = xBefore(story, grid, message.send, from);
-    const x = clamp(
-      start + SLANT * grid.em,
-      footer.x + width / 2,
-      footer.x + footer.width - Math.max(width / 2, grid.em),
-    );
+    const x = clamp(start + SLANT * grid.em, footer.x + half, footer.x + footer.width - Math.max(half, grid.em));
     const centre = { x, y: footer.y + footer.height / 2 };
     const yOf = (id: string) => (id === outside?.id ? footer.y : grid.yOf(id));
     const points = [
