@@ -72,25 +72,32 @@ export function DiagramOptions() {
         checks={run.protocol.isRoutine && !sheet ? [...messages, check('hasRoutine', strings.routine)] : messages}
       />
       <CheckList legend={strings.span} checks={spacings} />
-      <div className={controls.row}>
-        {run.trace.count('send', 0, run.trace.length) > SLIDE_MESSAGES && (
-          <button type="button" className={controls.button} onClick={spanFromPlayhead}>
-            {strings.fromPlayhead(SLIDE_MESSAGES)}
-          </button>
-        )}
-        {(choices.from > 0 || choices.to < run.reached) && (
-          <button type="button" className={controls.button} onClick={() => replaceMarks(isSpanMark)}>
-            {strings.wholeRun}
-          </button>
-        )}
-        <SetAsHomework />
-        {!sheet && (
-          <a href={`#/vector/${BLANK_SHEET}`} onClick={closePopover}>
-            {drawYourOwn}
-          </a>
-        )}
-      </div>
+      <Actions />
     </>
+  );
+}
+
+function Actions() {
+  const { run, choices, sheet } = useDiagram();
+  return (
+    <div className={controls.row}>
+      {run.trace.count('send', 0, run.trace.length) > SLIDE_MESSAGES && (
+        <button type="button" className={controls.button} onClick={spanFromPlayhead}>
+          {strings.fromPlayhead(SLIDE_MESSAGES)}
+        </button>
+      )}
+      {(choices.from > 0 || choices.to < run.reached) && (
+        <button type="button" className={controls.button} onClick={() => replaceMarks(isSpanMark)}>
+          {strings.wholeRun}
+        </button>
+      )}
+      <SetAsHomework />
+      {!sheet && (
+        <a href={`#/vector/${BLANK_SHEET}`} onClick={closePopover}>
+          {drawYourOwn}
+        </a>
+      )}
+    </div>
   );
 }
 
