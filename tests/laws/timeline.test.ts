@@ -96,6 +96,18 @@ it('keeps stacked periods of the last lane inside the picture', () => {
   expect(unreadable(timelineOf(run, { at: 1_424_929, standsAlone: true }))).toEqual([]);
 });
 
+it('keeps the wipe of a named process in view, as it does a crash', () => {
+  const run = runText(
+    'phi-accrual processes=3 seed=4 duration=8s\n@0s degrade S1-S3 delay=2..140ms\n@6s crash S3\n@4.32s wipe S2\n@4.32s..4.72s pause S2',
+  );
+  expect(misleading(timelineOf(run, { at: 6_295_000 }))).toEqual([]);
+});
+
+it('does not cover the cross of a wipe with the face of a clock', () => {
+  const run = runText('chain clients=2 duration=3s\n@1ms skew M1 by=-50ms\n@1ms wipe M1');
+  expect(misleading(timelineOf(run, { at: 1000, standsAlone: true }))).toEqual([]);
+});
+
 // These checks read words. After a rewording they would find nothing, and pass.
 describe('a timeline that was made wrong', () => {
   it('is found to hide a crash', () => {

@@ -139,9 +139,7 @@ function loneAxis(given: Layout, spotlight: Spotlight): Axis {
 
 function firstCause({ stories: [{ run }] }: Layout, spotlight: Spotlight): TrueTime {
   const { span, wait, silences, about } = spotlight;
-  const crashed = about.faults.flatMap(({ fault }) => (fault.kind === 'crash' ? fault.process : []));
-  const named = crashed.filter((id) => about.processes.includes(id)).map((id) => run.trace.lanes.indexOf(id));
-  const crashes = spotlight.crashes.filter((event) => named.includes(run.trace.lane(event)));
+  const crashes = spotlight.crashes.filter((id) => about.processes.includes(run.trace.lanes[run.trace.lane(id)] ?? ''));
   const events = [...toldEvents(spotlight), ...crashes].map((event) => run.trace.at(event));
   return Math.min(span.from, wait?.from ?? Infinity, ...silences.map(({ since }) => since), ...events);
 }

@@ -10,12 +10,14 @@ import { circle, path } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { Plane } from '../axes/plane.ts';
 import { smallFont } from '../axes/rows.ts';
-import { xOf } from '../axes/scale.ts';
+import { timeAt, xOf } from '../axes/scale.ts';
 import { drawNote, type LaneNote } from '../labels/notes.ts';
+import { type LaneSpans, spansIn } from '../lanes/lane-spans.ts';
 import { stampPath } from '../messages/arrow.ts';
 import type { FaultWords } from './fault-words.ts';
 
 interface ClockFaultInput extends Plane {
+  readonly spans: LaneSpans;
   readonly faults: readonly Fault[];
   readonly named: NamedRun;
 }
@@ -54,12 +56,18 @@ export function drawClockFaults(input: ClockFaultInput, taken: Occupied): readon
         };
         const words = drawNote(input, note, taken);
         taken.labels.push(boxAt(centre, { width: 2 * RADIUS, height: RADIUS }));
-        const shapes = [
-          ...words,
+        const face = [
           circle(centre, RADIUS, { fill: 'surface', stroke: 'fault' }),
           path(stampPath([centre.x, y], 'm0,-3.5v3.5h3'), { stroke: 'fault', strokeWidth: 1.2 }),
         ];
-        return { fault, shapes };
+        return { fault, shapes: coversCrash(input, lane, centre.x) ? words : [...words, ...face] };
       }),
   );
+}
+
+/** The cross of a crash matters more than the face, whose words say it all. */
+function coversCrash({ spans, scale }: ClockFaultInput, lane: number, x: number): boolean {
+  const from = timeAt(scale, x - RADIUS);
+  const outages = spansIn(spans.lanes[lane]?.outages ?? [], from, timeAt(scale, x + RADIUS));
+  return outages.some((one) => one.kind === 'down' && one.from >= from);
 }
