@@ -185,3 +185,9 @@ it('a chart writes the jump of a clock at its own moment, and later has only a t
     'Client, clock +100 ms',
   ]);
 });
+
+it('tells a value of the sentence at an acting process that has room only for its name', () => {
+  const run = withLines('spanner/unreplicated-decision', '@76ms partition B1/A1,A2,A3,B2,B3');
+  for (const size of [SIZES.laptop, SIZES.phone])
+    expect(wordsOf(pageScene(run, 725_001, size, 'scene'))).toContain('balance $130');
+});

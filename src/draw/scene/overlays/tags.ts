@@ -42,6 +42,7 @@ export function tagsOf(picture: Picture, input: SceneInput): readonly Tag[] {
     ...input.content.cards.flatMap((card) => queueTag(card, input) ?? []),
     ...cards.flatMap((card) => (showsState && nameTag(card, input)) || []),
     ...cards.flatMap((card) => clockTag(card, picture, input) ?? []),
+    ...(showsState ? cards : []).flatMap((card) => (named.includes(card.content.id) ? [] : valueTags(card, input))),
     ...(showsState ? cards : []).flatMap((card) => leftOutTags(card, named.includes(card.content.id), input)),
     ...undrawnTag(named, picture, input),
     ...shown.filter(({ id }) => between.includes(id)).map(betweenTag),
@@ -115,6 +116,18 @@ function clockTag(card: DrawnCard, picture: Picture, input: SceneInput): Tag | u
   const isTold = isAtRest(input) && input.about.faults.some(({ fault, phase }) => phase === 'begins' && isClock(fault));
   const emphasis = isTold && input.world.at > 0 ? 'strong' : emphasisOf(of, input) === 'quiet' ? 'quiet' : 'plain';
   return { of, hue: 'fault', wordings: isTold ? [{ words }] : [{ words }, { words: of.clock }], emphasis };
+}
+
+/** A sentence may give a value of the acting process without naming it. It is told if the card has no room for its row. */
+function valueTags({ content: of, rows }: DrawnCard, input: SceneInput): readonly Tag[] {
+  if (of.id !== input.moment?.process || input.hidesNotes || !isSlide(input)) return [];
+  return of.rows
+    .filter(
+      (row, index) => !rows.some((one) => one.row === index) && input.about.values.includes(singleText(row) ?? ''),
+    )
+    .map(rowWords)
+    .filter((words) => words !== '')
+    .map((words) => ({ of, hue: of.hue, wordings: [{ words }], isOptional: true }));
 }
 
 /** A fault is always told, and so is the role of a process that is cut off. A role, a note and changed rows are told of a process that the sentence names. */
