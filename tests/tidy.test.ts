@@ -466,7 +466,7 @@ function isAllowed({ path, of }: (typeof imports)[number]): boolean {
   const target = targetOf(path, of);
   if (target?.startsWith('../')) return (READS_OUTSIDE[path] ?? []).some((start) => target.startsWith(start));
   const name = of.startsWith('node:') ? 'node:*' : layerOf(target ?? of);
-  const allowed = [layerOf(path), '#strings', '#language', ...LAYERS[layerOf(path)]];
+  const allowed = [layerOf(path), '#strings', '#language', '#say', ...LAYERS[layerOf(path)]];
   return allowed.includes(name) || (allowed.includes('*') && name !== 'node');
 }
 

@@ -31,7 +31,9 @@ export function exportsOf(code: string): Exports {
     if (value.type === 'Literal' && typeof value.value === 'string')
       texts.push({ key, english: value.value, start, end });
     else if (value.type === 'ArrowFunctionExpression') {
-      const english = source(value.body).replace(/^([`'])(.*)\1$/, '$2');
+      const english = source(value.body)
+        .replaceAll(/\bsay`/g, '`')
+        .replace(/^([`'])(.*)\1$/, '$2');
       texts.push({ key, english, parameters: value.params.map(parameterOf), start, end });
     } else if (value.type === 'ObjectExpression')
       for (const one of value.properties)

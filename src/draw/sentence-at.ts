@@ -3,9 +3,9 @@
 import * as strings from '#strings/workbench.ts';
 import { timeText } from '../core/base/words.ts';
 import type { World } from '../core/sim/world.ts';
+import { hasBlueValue } from '../story/moments/labels.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { isOutdated } from '../story/moments/outdated.ts';
-import { hasBlueValue } from '../story/moments/sentence-data.ts';
 import { withNames } from '../story/names.ts';
 import { originOf } from '../story/origin.ts';
 import type { Color } from './colors.ts';
@@ -42,7 +42,7 @@ export function sentenceAt(run: Run, world: World, moment: Moment | undefined, f
     { text: withNames(named, moment?.text ?? run.protocol.summary), color: undefined },
   ];
   for (const [kind, color] of PHRASES) {
-    const phrase = withNames(named, moment?.phrases?.[kind] ?? '');
+    const phrase = withNames(named, moment?.said.phrases[kind] ?? '');
     const home = parts.find((part) => phrase !== '' && part.color === undefined && part.text.includes(phrase));
     if (home === undefined) continue;
     const start = home.text.indexOf(phrase);

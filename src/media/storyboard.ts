@@ -1,4 +1,5 @@
 /** The moments that a deck, handout or film tells, each with the player's sentence. */
+
 import { evenSample } from '../core/base/even-sample.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
@@ -6,7 +7,7 @@ import { runDiagram } from '../draw/diagram/space-time/run-diagram.ts';
 import { type SentencePart, sentenceParts } from '../draw/sentence.ts';
 import { DIAGRAM_FIGURE } from '../story/figure-titles.ts';
 import { placedMarks } from '../story/marks/placed-marks.ts';
-import type { Moment } from '../story/moments/moment.ts';
+import { type Moment, worded } from '../story/moments/moment-type.ts';
 import { allMoments, keyMoment } from '../story/moments/moments.ts';
 import { plainTitle } from '../story/title.ts';
 
@@ -41,7 +42,15 @@ function diagramSteps(run: Simulation, limit: number): Storyboard {
   const title = plainTitle(run);
   const moments = evenSample(steps, limit).map((at, index, all): ToldMoment => {
     const ownText = sentences.findLast((one) => one.at <= at || index === all.length - 1)?.text;
-    const moment: Moment = { at, title, ownText, text: title, event: undefined, process: undefined, weight: 'turn' };
+    const moment: Moment = {
+      at,
+      title,
+      ownText,
+      ...worded(title),
+      event: undefined,
+      process: undefined,
+      weight: 'turn',
+    };
     // The stars of a title are no markup.
     if (ownText === undefined) return { ...moment, sentence: [{ text: title, color: undefined }] };
     return { ...moment, sentence: sentenceParts(run, passingWorld(run, at), moment, DIAGRAM_FIGURE) };

@@ -24,13 +24,13 @@ export function beliefOf(run: Simulation, process: ProcessId, at: TrueTime): Bel
   const own = world.processes.find(({ id }) => id === process);
   if (own === undefined) return { text: '', facts: [] };
   const status = tellObstacles(world, undefined, [process]);
-  if (own.status === 'crashed') return { text: status, facts: [] };
+  if (own.status === 'crashed') return { text: String(status), facts: [] };
   const facts = run.protocol
     .describe(own.snapshot)
     .facts.filter(({ value }) => /[^–\s]/.test(value) && value.length <= LONGEST_VALUE)
     .slice(0, MAX_FACTS);
   const role = tellOutdatedLead(run, world, process) ?? tellRole(run, process, at);
-  return { text: joined([status, role, tellWait(run, process, at)]), facts };
+  return { text: String(joined([status, role, tellWait(run, process, at)])), facts };
 }
 
 /** It has the leading role, which another process has taken in a later epoch. */

@@ -1,4 +1,5 @@
 /** Tells that a run reaches its goal, or a `sometimes` of its code (docs/dev/moments.md). */
+import { fromTrace, type Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import { own } from '../core/base/own.ts';
 import { abridged, asSentence, joined, timeText } from '../core/base/words.ts';
@@ -31,7 +32,7 @@ export function endsHeld({ scenario, reached }: Simulation): boolean {
 }
 
 /** With `isDated`, for any time but its own. `event` is the sentence of what happened then. */
-export function tellMatch(run: Simulation, { situation, at }: Match, isDated = false, event = ''): string {
+export function tellMatch(run: Simulation, { situation, at }: Match, isDated = false, event: Words = ''): Words {
   const time = timeText(at);
   if (situation !== GOAL) return isDated ? strings.wasSeenAt(situation, time) : strings.isSeen(situation);
   return joined([isDated ? strings.reachedAt(time) : strings.isReached, event, ...tellFacts(run, factsOf(run))]);
@@ -46,7 +47,7 @@ export function stagesOf(run: Simulation): readonly GoalStage[] {
   return memoryOf(run).stages ?? [];
 }
 
-export function tellStage(run: Simulation, { number, facts }: GoalStage): string {
+export function tellStage(run: Simulation, { number, facts }: GoalStage): Words {
   return joined([strings.partIsTrue(number), ...tellFacts(run, facts)]);
 }
 
@@ -61,7 +62,7 @@ function memoryOf(run: Simulation): { readonly facts?: readonly GoalFact[]; read
 }
 
 /** Processes of which the same is said share a sentence. */
-function tellFacts(run: Simulation, facts: readonly GoalFact[]): readonly string[] {
+function tellFacts(run: Simulation, facts: readonly GoalFact[]): readonly Words[] {
   const textOf = ({ value }: GoalFact) =>
     abridged(
       JSON.stringify(value ?? 'none')
@@ -69,9 +70,9 @@ function tellFacts(run: Simulation, facts: readonly GoalFact[]): readonly string
         .replace(/"/g, ''),
       40,
     );
-  const grouped = (say: (some: readonly GoalFact[]) => string, tell: typeof strings.haveRole) => {
+  const grouped = (describe: (some: readonly GoalFact[]) => string, tell: typeof tellRoles) => {
     const ids = run.scenario.processes;
-    const said = ids.map((id) => say(facts.filter(({ process }) => process === id)));
+    const said = ids.map((id) => describe(facts.filter(({ process }) => process === id)));
     return [...new Set(said)].filter(Boolean).map((words) => {
       const names = ids.filter((_, lane) => said[lane] === words);
       return tell(names, names.length, words);
@@ -79,10 +80,10 @@ function tellFacts(run: Simulation, facts: readonly GoalFact[]): readonly string
   };
   const distinct = (words: readonly string[]) => [...new Set(words)].join(', ');
   const { roles, fieldNotes = {} } = run.protocol;
-  const tellRoles: typeof strings.haveRole = (names, count, id) => {
+  const tellRoles = (names: readonly string[], count: number, id: string) => {
     const { title = id, says = `is ${title}` } = roles.find((one) => one.id === id) ?? {};
     if (says === `is ${title}`) return strings.haveRole(names, count, title);
-    return joined(names.map((name) => asSentence(tellRole(name, says, undefined))));
+    return joined(names.map((name) => fromTrace(asSentence(tellRole(name, says, undefined)))));
   };
   const tellField = (fact: GoalFact) => {
     const note = own(fieldNotes, fact.field);

@@ -1,4 +1,5 @@
 /** Puts the names of processes into texts, and leaves the user's own texts as they are. */
+import type { Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import type { ProcessId } from '../core/model/scenario.ts';
 import { displayName } from '../core/sim/display-name.ts';
@@ -25,7 +26,8 @@ export function nameOf(run: NamedRun, id: ProcessId): string {
 const WORD = /"[^"]*"|(?<![\w.=→-])([A-Za-z][A-Za-z0-9]*)(?:\/(\d+))?(?![\w=→]|[.-]\w)/g;
 
 /** The sentence with the name of each process in place of its id. Quotations, such as a line to type, stay. */
-export function withNames(run: NamedRun, sentence: string): string {
+export function withNames(run: NamedRun, words: Words): string {
+  const sentence = String(words);
   const { processes, clients } = run.scenario;
   // Most texts of a scene are values, and have no process in them.
   const isIn = (id: ProcessId) => sentence.includes(id);

@@ -1,8 +1,10 @@
 /** How the page presents a verdict. The verdicts in the trace know nothing of this. */
 
+import { fromTrace, rewritten, type Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import { atTime } from '#strings/work.ts';
 import { asSentence, timeText } from '../core/base/words.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import { resolveOptions } from '../core/sim/engine/resolve-options.ts';
 import { monitorMemories, type Simulation } from '../core/sim/engine/simulation.ts';
 import { NO_REASON, type RunFacts, type Verdict } from '../core/sim/protocol/claims.ts';
@@ -66,8 +68,13 @@ export function findingOf({ protocol }: Simulation, { claim, message, translatio
   return message === NO_REASON && words !== undefined ? strings.doesNotHold(words) : finding;
 }
 
+/** Adds the time. It is still the same sentence. */
+export function dated(words: Words, at: TrueTime, tell = atTime): Words {
+  return rewritten(words, (text) => tell(timeText(at), text));
+}
+
 /** A finding speaks in the present, so anywhere but at its own moment it needs its time. */
-export function datedFinding(run: Simulation, verdict: Verdict): string {
-  const finding = findingOf(run, verdict);
-  return verdict.at === null || verdict.at >= run.reached ? finding : atTime(timeText(verdict.at), finding);
+export function datedFinding(run: Simulation, verdict: Verdict): Words {
+  const finding = fromTrace(findingOf(run, verdict));
+  return verdict.at === null || verdict.at >= run.reached ? finding : dated(finding, verdict.at);
 }

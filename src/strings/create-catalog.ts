@@ -1,8 +1,10 @@
 /** Formats translated messages. It is loaded with a language, so English visitors get no message parser. */
+
 import { IntlMessageFormat } from 'intl-messageformat';
+import { Said, say, type Words } from './say.ts';
 import type { Catalog, Parameter, Translations } from './translations.ts';
 
-type Text = (...values: readonly unknown[]) => string;
+type Text = (...values: readonly unknown[]) => Words;
 
 export function createCatalog(translations: Translations): Catalog {
   const byKey = new Map(Object.entries(translations.texts));
@@ -29,13 +31,25 @@ function formatter(message: string, parameters: readonly Parameter[], language: 
         ? [[parameter, printable(values[place], language)]]
         : parameter.map((name) => [name, printable(Object(values[place])[name], language)]),
     );
+    const original = english(...values);
     try {
       format ??= new IntlMessageFormat(message, language, undefined, { ignoreTag: true });
-      return String(format.format(Object.fromEntries(named)));
+      const text = String(format.format(Object.fromEntries(named)));
+      return typeof original === 'string' ? text : translated(original, say([text]));
     } catch {
-      return english(...values);
+      return original;
     }
   };
+}
+
+/** The translation gives the words, and the original the data. So every language has the same pictures. */
+function translated(original: Said, { text, phrases }: Said): Said {
+  const coloured = Object.entries(original.phrases).map(([colour, phrase]) => [
+    colour,
+    new Said({ ...phrase, text: String(Object(phrases)[colour] ?? '') }),
+  ]);
+  const inner = original.parts.filter((one) => one !== original.text);
+  return new Said({ text, data: original.data, phrases: Object.fromEntries(coloured), parts: [text, ...inner] });
 }
 
 /** ICU has no lists. `true`, `null` and `undefined` become words that `select` can name. */

@@ -1,5 +1,7 @@
 /** The language of this page: its texts, what it has translations of, its numbers and lists (docs/dev/adr/languages.md). */
+
 import { catalog } from './catalog.ts';
+import type { Words } from './say.ts';
 
 export { fetchLanguage, languages, loadLessonTexts } from './catalog.ts';
 
@@ -16,7 +18,8 @@ export function number(value: number): string {
 let lists: Intl.ListFormat | undefined;
 
 /** `S1, S2 and S3` */
-export function list(names: readonly string[]): string {
+export function list(items: readonly Words[]): string {
+  const names = items.map(String);
   // The browser takes long to load its data for lists, and the first picture would wait for that.
   if (catalog === undefined) return [names.slice(0, -1).join(', '), ...names.slice(-1)].filter(Boolean).join(' and ');
   // Made when asked for: a file that does something when it is read brings along every file with texts.

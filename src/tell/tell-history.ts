@@ -8,9 +8,9 @@ import { markedMoments } from '../story/marks/marked-moments.ts';
 import { chooseMoments } from '../story/moments/choose-moments.ts';
 import { faultOccurrencesAt, isRequired } from '../story/moments/fault-occurrences.ts';
 import { type HistoryRow, historyOf, historyUpTo } from '../story/moments/history.ts';
+import { processesIn, valuesIn } from '../story/moments/labels.ts';
 import { type Moment, momentOfInstant } from '../story/moments/moment.ts';
 import { chapterAt, sentencesIn, spanAt } from '../story/moments/moments.ts';
-import { processesIn, valuesIn } from '../story/moments/sentence-data.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 
 export interface ToldRow extends HistoryRow {
@@ -69,7 +69,7 @@ function rowsOf(run: Simulation, moments: readonly Moment[], { from, to }: TimeS
 function toldRows(run: Simulation, rows: readonly HistoryRow[], first = 0): readonly ToldRow[] {
   return rows.slice(first).map((row, index) => {
     const { title, text } = row;
-    const hasSubject = processesIn(run, title).length + valuesIn(run, title).length > 0;
+    const hasSubject = processesIn(run, [title]).length + valuesIn(run, [title]).length > 0;
     const isTaken = rows.some((other, place) => place < first + index && other.title === title && other.text !== text);
     return { ...row, isTitleVague: text !== title && (!hasSubject || isTaken) };
   });

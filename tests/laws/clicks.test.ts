@@ -43,7 +43,8 @@ function expectEveryFaultTold(run, { moments, effects }) {
   expect(effects.map(({ fault }) => fault)).toEqual([...faults.keys()]);
   for (const { text } of [...moments, ...effects]) expect(text).not.toMatch(GARBLED);
   for (const { at } of moments)
-    for (const process of run.trace.lanes) expect(tellWait(run, process, at) ?? 'Nothing.').not.toMatch(GARBLED);
+    for (const process of run.trace.lanes)
+      expect(String(tellWait(run, process, at) ?? 'Nothing.')).not.toMatch(GARBLED);
 }
 
 function expectColourOfAccount(run, { outcome: { result } }) {

@@ -34,15 +34,15 @@ describe.each(protocols)('the risks of $id', (protocol) => {
     for (const base of scenariosOf(protocol)) {
       const run = runToEnd(base, protocol);
       const { risk, result } = toldOutcome(run) ?? {};
-      const kind = risk?.text.replace(/[\d.]+/g, '');
+      const kind = risk?.text.toString().replace(/[\d.]+/g, '');
       if (risk === undefined || seen.has(kind)) continue;
       const text = printText(base, protocol);
-      expect(risk.text, text).toMatch(/^[A-Za-z].{15,150}\.$/);
+      expect(String(risk.text), text).toMatch(/^[A-Za-z].{15,150}\.$/);
       const targets = risk.damage ? [targetNamed(protocol, risk.damage)] : safetyClaimsOf(protocol);
       expect(outcomeOf(run).result, text).not.toBe('fine');
       if (result !== 'fine' || outcomeOf(run).doubt !== 'lucky') continue;
       seen.add(kind);
-      expect(outcomeOf(run).brief, text).toContain(risk.text);
+      expect(String(outcomeOf(run).brief), text).toContain(String(risk.text));
       const search = { base, protocol, targets, space: aimedSpace(base, protocol), shard: { index: 0, count: 1 } };
       expect(firstHitOf(triesOf(search), 0, TRIES), `${risk.text}\n${text}`).toBeDefined();
     }

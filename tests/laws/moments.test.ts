@@ -1,7 +1,9 @@
 /** Every run is told in a few short moments that end with its outcome. */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { aboutOf } from '../../src/story/moments/about.ts';
 import { focusOf } from '../../src/story/moments/focus.ts';
+import { processesIn } from '../../src/story/moments/labels.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { originOf } from '../../src/story/origin.ts';
@@ -20,9 +22,13 @@ function expectTold(run) {
   for (const [index, moment] of all.entries()) {
     expect(moment.at).toBeGreaterThan(all[index - 1]?.at ?? -1);
     expect(`${moment.title}. ${moment.text}`).not.toMatch(/undefined|NaN|\[object| {2}|^\./);
-    expect(JSON.stringify(moment), 'pass this text through `untagged`').not.toMatch(/<\/(now|settled|fault)>/);
-    for (const phrase of Object.values(moment.phrases ?? {}))
-      expect(moment.whole ?? moment.text).toContain(phrase ?? '');
+    expect(JSON.stringify(moment), 'write this text with say`…`').not.toMatch(/<\/?(now|settled|fault)>/);
+    // An id without a digit, such as `root`, may also be a word.
+    const named = processesIn(run, [moment.text]).filter((id) => /\d/.test(id));
+    expect(
+      named.filter((id) => !aboutOf(run, moment).processes.includes(id)),
+      `write this text with say\`…\`: ${moment.text}`,
+    ).toEqual([]);
     for (const { send } of focusOf(run, moment).messages) expect(run.trace.at(send)).toBeLessThanOrEqual(moment.at);
   }
   return all;

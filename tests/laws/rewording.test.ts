@@ -12,8 +12,10 @@ import { readStory } from '../../src/draw/timeline/excerpt/story.ts';
 import { spotlightOf, withValues } from '../../src/draw/timeline/moment/spotlight.ts';
 import { timelineDrawing } from '../../src/draw/timeline/timeline-drawing.ts';
 import { isScene } from '../../src/story/figure-titles.ts';
+import { ownWords } from '../../src/story/moments/labels.ts';
 import { chapterAt, moments } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
+import { rewritten, say } from '../../src/strings/say.ts';
 import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -26,20 +28,25 @@ const SIZE = SIZES.laptop;
 /** A tag, a quotation, or a word with all that is joined to it, such as `x+=a` or `lock-1`. */
 const PIECE = /<\/?\w+>|“[^”]*”|«[^»]*»|"[^"]*"|[\p{L}\d]+(?:(?:\+?=|[.-](?=\d)|(?<=\d)\.)[\p{L}\d]+)*/gu;
 const UNITS = ['s', 'ms', 'µs'];
+const DIGITS = 'zero one two three four five six seven eight nine'.split(' ');
+const FIELDS = ['text', 'said', 'title', 'plain', 'consequence', 'safe'];
 
 /** A word keeps its width, so a title that is drawn needs the same room. Sorting twice changes nothing more. */
 function withSortedLetters(text: string): string {
   return text.replace(/\p{L}+/gu, (word) => [...word].sort().reverse().join(''));
 }
 
-/** `2 s` becomes `2,000 ms`, and `120 ms` becomes `120,000 µs`. A point in time, such as `0.300 s`, stays. */
-function withSmallerUnits(text: string): string {
-  return text.replace(/“[^”]*”|"[^"]*"|(?<![\w.,=])(\d+(?:\.\d\d?)?)\s(m?s)\b/g, (same, number, unit) =>
-    unit ? `${thousands(Math.round(number * 1000))} ${unit === 's' ? 'ms' : 'µs'}` : same,
-  );
+/** `2 s` becomes `2,000 ms`, and `3 votes` becomes `three votes`. */
+function withOtherNumbers(text: string): string {
+  return text
+    .replace(
+      /(?<![\w.,=])(\d+(?:\.\d\d?)?)\s(m?s)\b/g,
+      (_, number, unit) => `${thousands(Math.round(number * 1000))} ${unit === 's' ? 'ms' : 'µs'}`,
+    )
+    .replace(/(?<![\w.,])\d(?![\w.,])/g, (digit) => DIGITS[digit]);
 }
 
-/** Rewords all texts of a sentence or moment, except for the data in them. */
+/** Rewords all texts of a sentence or moment. */
 function reworderOf(run) {
   const { scenario, trace } = run;
   // An author hides a drawn title by quoting it.
@@ -48,35 +55,24 @@ function reworderOf(run) {
     ...UNITS,
     ...trace.lanes,
     ...Object.values(scenario.names ?? {}).flatMap((name) => name.split(' ')),
-    ...scenario.workload.flatMap(({ key, value, expected, args = {} }) => [
-      key,
-      value,
-      expected,
-      ...Object.values(args),
-    ]),
+    ...ownWords(scenario),
   ]);
   const withWords = (text, change) =>
     text.replace(PIECE, (piece) =>
       /\P{L}/u.test(piece) || data.has(piece) || data.has(change(piece)) ? piece : change(piece),
     );
+  // These would be taken for data, if anything read the words.
+  const decoys = [...trace.lanes, ...[...ownWords(scenario)].slice(0, 5), 'x=99', '17'].join(' ');
   // Words of twice the length leave no room for the sentences that the lab adds. A title is drawn, so it keeps its width.
   const reword = (text, field) =>
     field === 'title'
       ? withWords(text, withSortedLetters)
-      : withSmallerUnits(withWords(text, (word) => withSortedLetters(word.repeat(2))));
-  const withFields = (texts, fields) => ({
-    ...texts,
-    ...Object.fromEntries(
-      fields
-        .filter((field) => texts[field] && !quoted.includes(texts[field]))
-        .map((field) => [field, reword(texts[field], field)]),
-    ),
-  });
-  return (sentence) =>
-    sentence && {
-      ...withFields(sentence, ['text', 'whole', 'title', 'plain', 'consequence', 'safe']),
-      ...(sentence.phrases && { phrases: withFields(sentence.phrases, ['now', 'settled', 'fault']) }),
-    };
+      : `${withOtherNumbers(withWords(text, (word) => withSortedLetters(word.repeat(2))))} ${decoys}`;
+  return (sentence) => {
+    const fields = FIELDS.filter((field) => sentence?.[field] && !quoted.includes(String(sentence[field])));
+    const reworded = fields.map((field) => [field, rewritten(sentence[field], (text) => reword(text, field))]);
+    return sentence && { ...sentence, ...Object.fromEntries(reworded) };
+  };
 }
 
 /** It has its own scenario and gallery, because sentences are cached by scenario, also those of the unedited run. */
@@ -157,9 +153,9 @@ it.each(labProtocols.map(({ id }) => id))('%s: edited runs', (id) => {
 it('rewords a sentence at its source, and keeps its data', () => {
   const run = galleryRun('fencing/figure-8-5');
   const reword = reworderOf(run);
-  expect(reword({ text: 'S1 sent x=old and “vote” for 20 ms.' }).text).toBe(
-    'S1 ttssnnee x=old nnddaa “vote” rrooff 20,000 µs.',
-  );
+  const { text } = reword({ text: say`${'S1'} sent x=${'old'} to 2 clients for ${20} ms.` });
+  expect(text.text).toMatch(/^S1 ttssnnee x=old ttoo two ttssnnlliieecc rrooff 20,000 µs\. .* x=99 17$/);
+  expect(text.data).toEqual(['S1', 'x=old', '20 ms']);
   const keyText = (one) => atOnce(chapterAt(one, 0)).key.text;
   expect(keyText(toldOtherwise(run, reword))).toBe(reword({ text: keyText(run) }).text);
 });

@@ -46,7 +46,7 @@ function hasDifference(run, from, to) {
 /** Without their texts, which may describe the rule in force. */
 function sentencesOf(run) {
   const events = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => occasionAt(run, id));
-  return [...events.map((at) => tellByProtocol(run, at)?.title), toldOutcome(run)?.result];
+  return [...events.map((at) => tellByProtocol(run, at)?.title?.toString()), toldOutcome(run)?.result];
 }
 
 function expectToldAndDrawn(run, pick) {

@@ -80,7 +80,7 @@ function checkedReasons(run): string[] {
   const { faults } = run.scenario;
   const before = runToEnd({ ...run.scenario, faults: faults.slice(0, -1) }, run.protocol);
   return [true, false].map((isTolerated) => {
-    const { text = '' } = whyOf(run, before, [faults.length - 1], isTolerated) ?? {};
+    const text = String(whyOf(run, before, [faults.length - 1], isTolerated)?.text ?? '');
     try {
       expect(text.replace(/“.*”/, 'caption')).not.toMatch(/undefined|NaN|Infinity|<\/| {2}|\. /);
       for (const { pattern, check } of LAWS) {

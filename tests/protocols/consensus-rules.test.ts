@@ -63,7 +63,7 @@ it.each([RAFT, PAXOS, MULTI_PAXOS, SMR])('finds none of these harms under the or
   });
   for (const scenario of scenarios) {
     const ended = runToEnd({ ...scenario, flaws: [] }, protocol);
-    expect(toldOutcome(ended).text).not.toMatch(/cannot catch up|has decided|took effect/);
+    expect(String(toldOutcome(ended).text)).not.toMatch(/cannot catch up|has decided|took effect/);
     const works = protocol.work?.(passingWorld(ended, ended.reached), ended);
     expect(works?.find(({ id }) => id === 'unapplied')?.jobs ?? []).toEqual([]);
   }

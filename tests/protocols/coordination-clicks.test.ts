@@ -95,5 +95,5 @@ it.each([
   ['two-phase-commit/coordinator-crashes', 'S1', 500, /must wait for the decision\. T1 is down/],
   ['isolation/lost-update', 'C2', 120, /lock on likes, held by C1/],
 ])('%s says what %s waits for at %d ms', (path, process, ms, text) => {
-  expect(tellWait(runWith(path, ''), process, ms * 1000)).toMatch(text);
+  expect(tellWait(runWith(path, ''), process, ms * 1000)?.toString()).toMatch(text);
 });

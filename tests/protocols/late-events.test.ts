@@ -14,6 +14,6 @@ it.each([
   ['consensus/two-proposers', '@130ms..630ms pause A2', /chosen already/],
 ])('%s with %j says %s', (path, faults, words) => {
   const run = runText(`${textOf(path)}\n${faults}`);
-  const sentences = Array.from({ length: run.trace.length }, (_, id) => sentenceOf(run, id) ?? '');
+  const sentences = Array.from({ length: run.trace.length }, (_, id) => String(sentenceOf(run, id) ?? ''));
   expect(sentences.some((one) => words.test(one))).toBe(true);
 });

@@ -24,7 +24,7 @@ export function expectRealRisk(text: string, reason: string): void {
   const { scenario: base, protocol } = run;
   const { doubt, risk, text: told } = outcomeOf(run);
   expect(doubt, told).toBe('lucky');
-  expect(risk?.text).toContain(reason);
+  expect(risk?.text.toString()).toContain(reason);
   const targets = [targetNamed(protocol, risk?.damage ?? '')];
   const search = { base, protocol, targets, space: aimedSpace(base, protocol), shard: { index: 0, count: 1 } };
   expect(firstHitOf(triesOf(search), 0, TRIES)).toBeDefined();

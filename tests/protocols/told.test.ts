@@ -5,7 +5,9 @@ import { galleryRun } from '../support/gallery-run.ts';
 
 function told(protocolId: string, path: string): readonly string[] {
   const simulation = galleryRun(`${protocolId}/${path}`);
-  return [...new Set(Array.from({ length: simulation.trace.length }, (_, id) => sentenceOf(simulation, id) ?? ''))];
+  return [
+    ...new Set(Array.from({ length: simulation.trace.length }, (_, id) => String(sentenceOf(simulation, id) ?? ''))),
+  ];
 }
 
 it.each([

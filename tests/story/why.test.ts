@@ -13,7 +13,8 @@ const COMMIT = 'two-phase-commit duration=2s\n@50ms C1 write x=1';
 function why(start: string, lines: string) {
   const before = runText(start);
   const run = runText(`${start}\n${lines}`);
-  return whyOf(run, before, [...run.scenario.faults.keys()].slice(before.scenario.faults.length));
+  const reason = whyOf(run, before, [...run.scenario.faults.keys()].slice(before.scenario.faults.length));
+  return reason && { ...reason, text: String(reason.text) };
 }
 
 const storyOf = (run) =>
@@ -70,7 +71,7 @@ describe('a refusal', () => {
     );
     expect(storyOf(run)).toContain('never decides twice. Its data stay locked.');
     expect(moments(run).at(-1).text).toContain('never decides twice');
-    expect(tellWait(run, 'S3', run.reached)).toMatch(/^S3 ignores every decision/);
+    expect(tellWait(run, 'S3', run.reached)?.toString()).toMatch(/^S3 ignores every decision/);
   });
 });
 

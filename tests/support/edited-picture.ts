@@ -43,7 +43,7 @@ function missingFromSentence(picture, moment) {
     picture.cards.some(({ content, shapes }) => content.id === id && shapes.length > 0) ||
     hasWord(wordsIn(picture), nameOf(picture.input.content.named, id));
   // A scene has no place for a time or a length that it was not built to show.
-  const marked = Object.values(moment.phrases ?? {})
+  const marked = Object.values(moment.said.phrases)
     .join(' | ')
     .replace(/[\d.]+\s[mµ]?s\b/g, '');
   // An outcome may tell of values that are gone by the end, which is the time that its picture shows.

@@ -8,7 +8,6 @@ import { printTrace } from '../../src/core/sim/trace-json.ts';
 import { load } from '../../src/protocols/loading.ts';
 import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
-import { withPhrases } from '../../src/story/moments/phrases.ts';
 
 export { isEnglishOnly } from '../../src/strings/language.ts';
 export { studentsQuestions } from './homework.ts';
@@ -58,8 +57,8 @@ function wordsOf(simulation: Simulation): readonly string[] {
     if (event.kind === 'send') words.push(protocol.caption(event.type, event.payload));
     // `tell` replays the run, so it is asked once for each sort of event on each process.
     const sort = [event.process, event.kind, Object(event).type, Object(event).name].join();
-    const told = seen.has(sort) ? undefined : withPhrases(protocol.tell?.(occasionAt(simulation, id)));
-    words.push(told?.text, told?.title);
+    const told = seen.has(sort) ? undefined : protocol.tell?.(occasionAt(simulation, id));
+    words.push(told?.text.toString(), told?.title?.toString());
     seen.add(sort);
   }
   for (let moment = 1; moment <= MOMENTS; moment++) {

@@ -1,9 +1,23 @@
 /** Formats lists, counts and times for sentences. */
 
+import { asSaid, type Like, madeOf, rewritten, Said, say, type Words } from '#say';
+
 /** `S1, S2 and S3`. */
-export function listOf(names: readonly string[]): string {
-  if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+export function listOf(items: readonly string[]): string;
+export function listOf(items: readonly Words[]): Words;
+export function listOf(items: readonly Words[]): Words {
+  if (items.length < 2) return separated(items, '');
+  return separated([separated(items.slice(0, -1), ', '), ...items.slice(-1)], ' and ');
+}
+
+/** Like an array's `join`, but it keeps the items' data. */
+export function separated(items: readonly Words[], separator: string): Words {
+  const text = items.join(separator);
+  if (!items.some((one) => one instanceof Said)) return text;
+  return madeOf(
+    text,
+    items.map((one) => say`${one}`),
+  );
 }
 
 /** `1 vote`, `2 votes`. */
@@ -66,10 +80,17 @@ export function roundedLength(micros: number): string {
 }
 
 /** Sentences in a row, without the empty ones. No space follows Chinese punctuation. */
-export function joined(sentences: readonly (string | false | undefined)[]): string {
-  return sentences.reduce<string>(
+export function joined(sentences: readonly (string | false | undefined)[]): string;
+export function joined(sentences: readonly (Words | false | undefined)[]): Words;
+export function joined(sentences: readonly (Words | false | undefined)[]): Words {
+  const all = sentences.reduce<string>(
     (text, next) => (next ? text + (text === '' || /[。？！：]”?$/.test(text.slice(-2)) ? '' : ' ') + next : text),
     '',
+  );
+  if (!sentences.some((one) => one instanceof Said)) return all;
+  return madeOf(
+    all,
+    sentences.flatMap((one) => (one ? asSaid(one) : [])),
   );
 }
 
@@ -77,17 +98,18 @@ function trim(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** Without the tags that colour a phrase. A text needs this if it is used outside `tell` and `outcome`. */
-export function untagged(text: string): string {
-  return text.replace(/<\/?(?:now|settled|fault)>/g, '');
+/** Adds a full stop, if there is none, in the text's own language: a Chinese page has English sentences too. */
+export function asSentence<Given extends Words>(words: Given): Like<Given> {
+  return rewritten(words, (text) => {
+    if (/[.?!。？！]$/.test(text)) return text;
+    const lengthOf = (pattern: RegExp) => text.match(pattern)?.join('').length ?? 0;
+    // Names such as `AppendEntries` stand in sentences of both languages.
+    return text + (lengthOf(/\p{Script=Han}/gu) > lengthOf(/\b[a-z]+\b/g) ? '。' : '.');
+  });
 }
 
-/** Adds a full stop, if there is none, in the text's own language: a Chinese page has English sentences too. */
-export function asSentence(text: string): string {
-  if (/[.?!。？！]$/.test(text)) return text;
-  const lengthOf = (pattern: RegExp) => text.match(pattern)?.join('').length ?? 0;
-  // Names such as `AppendEntries` stand in sentences of both languages.
-  return text + (lengthOf(/\p{Script=Han}/gu) > lengthOf(/\b[a-z]+\b/g) ? '。' : '.');
+export function capitalized<Given extends Words>(words: Given): Like<Given> {
+  return rewritten(words, (text) => text.charAt(0).toUpperCase() + text.slice(1));
 }
 
 /** `+200 000`: groups of three, a true minus sign. */
@@ -108,15 +130,16 @@ export function kebabCase(text: string): string {
 }
 
 /** A full stop inside a quotation ends no sentence. */
-export function firstSentences(text: string, most: number): string {
-  return text
-    .split(/(?<=\. |。)(?![^“]*”)/, most)
-    .join('')
-    .trim();
+export function firstSentences<Given extends Words>(words: Given, most: number): Like<Given> {
+  const end = /(?<=\. |。)(?![^“]*”)/;
+  const kept = rewritten(words, (text) => text.split(end, most).join('').trim());
+  if (!(kept instanceof Said)) return kept;
+  // A `Said` gives a `Said`.
+  return new Said({ ...kept, parts: kept.parts.filter((one) => kept.text.includes(one)) }) as Like<Given>;
 }
 
-export function withoutStop(sentence: string): string {
-  return sentence.replace(/[.。]$/, '');
+export function withoutStop<Given extends Words>(sentence: Given): Like<Given> {
+  return rewritten(sentence, (text) => text.replace(/[.。]$/, ''));
 }
 
 /** `first`, `2nd`, `3rd`, `11th`. */

@@ -5,7 +5,7 @@ import type { Fault } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
-import { carries, hasOnly } from '../../story/moments/sentence-data.ts';
+import { carries, hasOnly } from '../../story/moments/labels.ts';
 import { nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { path, type Shape } from '../shapes.ts';

@@ -1,5 +1,6 @@
 /** The `effects` of `explain`: for each fault, the effect and the path that the page shows (docs/command-line.md). */
 
+import type { Words } from '#say';
 import { holds } from '#strings/answer.ts';
 import { instead } from '#strings/differences.ts';
 import * as strings from '#strings/effects.ts';
@@ -122,7 +123,7 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
 }
 
 /** What the page shows in parts: the finding, what else differs, and the reason. */
-function resultOf({ faults, text }: Effect, comparison: Comparison): string {
+function resultOf({ faults, text }: Effect, comparison: Comparison): Words {
   const { difference, finding, avoided, changes } = comparison;
   const told = changes.find((change) => change.text === finding?.result)?.name;
   const rows = rowsOf(comparison, faults, '').filter(({ name, now }) => name !== '' && name !== told && now !== holds);

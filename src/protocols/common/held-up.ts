@@ -1,5 +1,6 @@
 /** At a timeout, a sentence names only the obstacles that have kept a message of that wait away. */
 
+import type { Words } from '#say';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
@@ -22,7 +23,7 @@ export function timedWait({ past, event: { id } }: Occasion): Waiting {
 }
 
 /** Like `tellObstacles`, without those that played no part in the wait. */
-export function tellHeldUp(world: World, who: ProcessId, among: readonly ProcessId[], wait: Waiting): string {
+export function tellHeldUp(world: World, who: ProcessId, among: readonly ProcessId[], wait: Waiting): Words {
   const involved = among.filter((peer) => !hasStoppedSince(world, who, peer, wait));
   return tellObstacles(withFeltCuts(world, wait), who, involved);
 }

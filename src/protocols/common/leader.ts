@@ -1,4 +1,5 @@
 /** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
+import type { Words } from '#say';
 import * as strings from '#strings/common-cluster.ts';
 import { joined } from '../../core/base/words.ts';
 import {
@@ -44,7 +45,7 @@ export function workingLeader({ world, servers, groupsOf }: Cluster): ProcessId 
 }
 
 /** For a cluster without a working leader. A server that is paused or lacks a majority may still hold the role. */
-export function tellNoLeader({ world, servers }: Cluster): string {
+export function tellNoLeader({ world, servers }: Cluster): Words {
   const crashed = withStatus(world, 'crashed', servers);
   const elected = servers.find((id) => roleIn(world, id) === 'leader' && !crashed.includes(id));
   return elected === undefined ? strings.noLeader : strings.electedInVain(elected);

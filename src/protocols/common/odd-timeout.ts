@@ -1,5 +1,6 @@
 /** A timeout proves a silence of its length only if nothing has tampered with its timer. */
 
+import type { Words } from '#say';
 import * as strings from '#strings/common-detectors.ts';
 import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
 import { isForced } from './past-events.ts';
@@ -11,7 +12,7 @@ type Happening = Pick<TraceEvent, 'id' | 'process'>;
 const VISIBLE_DRIFT = 5000;
 
 /** Why the timer that caused `event` did not run for its usual time; undefined if it did. */
-export function tellOddTimeout(event: Happening, world: World, { trace }: RunSoFar): string | undefined {
+export function tellOddTimeout(event: Happening, world: World, { trace }: RunSoFar): Words | undefined {
   const { process = '' } = event;
   if (isForced(trace, event.id)) return strings.forced(process);
   if (hasJustResumed(trace, event.process)) return strings.overdue(process);

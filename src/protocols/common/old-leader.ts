@@ -1,4 +1,5 @@
 /** The sentence for a leader that was replaced, and cannot hear of it. */
+import type { Words } from '#say';
 import { titleOldLeader } from '#strings/common-cluster.ts';
 import { type AtEvent, type EventId, isCut, type ProcessId, type Telling, type Trace } from '../../core/sim/define.ts';
 
@@ -8,11 +9,11 @@ interface Office {
   readonly epoch: string;
 }
 
-/** It is told once, at the old leader's first timer after the takeover. `say` gets the old leader's own epoch. */
+/** It is told once, at the old leader's first timer after the takeover. `sentence` gets the old leader's own epoch. */
 export function tellOldLeader(
   { who, event, past, world }: AtEvent<'timer'>,
   office: Office,
-  say: (successor: ProcessId, epoch: number) => string,
+  sentence: (successor: ProcessId, epoch: number) => Words,
 ): Telling | undefined {
   const lane = past.lane(event.id);
   let since = event.id - 1;
@@ -23,7 +24,7 @@ export function tellOldLeader(
   const epoch = own === undefined ? -1 : epochLed(past, own, office);
   const successor = past.lanes[past.lane(takeover)] ?? '';
   if (epoch < 0 || epoch >= epochLed(past, takeover, office) || !isCut(world(), successor, who)) return undefined;
-  return { text: say(successor, epoch), title: titleOldLeader(who), focus: { chain: 0, effects: false } };
+  return { text: sentence(successor, epoch), title: titleOldLeader(who), focus: { chain: 0, effects: false } };
 }
 
 /** The epoch that a process leads by this `role` step, or -1. */

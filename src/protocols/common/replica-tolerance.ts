@@ -1,5 +1,6 @@
 /** Why a fault does no harm to replicas that work alone and catch up with each other later. */
 
+import { say, type Words } from '#say';
 import { own } from '../../core/base/own.ts';
 import type { Fault, FaultedRun, ProcessId, RunSoFar, Scenario, Why, World } from '../../core/sim/define.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
@@ -17,7 +18,7 @@ export interface CatchingUp {
   readonly anyOrder: Readonly<Record<string, string>>;
   /** Why such a message may be lost. */
   readonly afterLoss: string;
-  readonly afterWipe: (process: ProcessId) => string;
+  readonly afterWipe: (process: ProcessId) => Words;
 }
 
 export function ofReplicaFault(replicas: CatchingUp, fault: Fault, run: FaultedRun): Why {
@@ -33,7 +34,7 @@ export function ofReplicaFault(replicas: CatchingUp, fault: Fault, run: FaultedR
     return (
       isBack &&
       !isHitAgain(fault, fault.process, scenario) &&
-      `No other replica waits for ${fault.process}, and it handles its messages after the pause.`
+      say`No other replica waits for ${fault.process}, and it handles its messages after the pause.`
     );
   }
   const reasons = hit.map((id) => own(replicas.anyOrder, trace.word(id)));

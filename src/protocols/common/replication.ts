@@ -1,3 +1,4 @@
+import { say, type Words } from '#say';
 import { countWhile } from '../../core/base/count-while.ts';
 import type {
   Job,
@@ -60,12 +61,12 @@ export function replicationWork(world: World, replication: Replication, agree: b
     (job, index): Job =>
       isSplit && index === jobs.length - 1 ? { ...job, status: 'waiting', until: undefined, reason: '' } : job,
   );
-  const every = `every ${owed.length < all.length ? 'remaining ' : ''}replica`;
-  const tell = ({ planned, waiting }: Tally): string => {
-    if (waiting === 0) return `No ${owed.length < all.length ? 'remaining ' : ''}replica is behind.`;
+  const every = say`every ${owed.length < all.length ? 'remaining ' : ''}replica`;
+  const tell = ({ planned, waiting }: Tally): Words => {
+    if (waiting === 0) return say`No ${owed.length < all.length ? 'remaining ' : ''}replica is behind.`;
     if (isSplit) return 'The replicas hold different data.';
-    const which = planned === 1 ? 'The accepted update' : `${waiting} of ${planned} accepted updates`;
-    return `${which} ${waiting === 1 ? 'has' : 'have'} not reached ${every}.`;
+    const which = planned === 1 ? 'The accepted update' : say`${waiting} of ${planned} accepted updates`;
+    return say`${which} ${waiting === 1 ? 'has' : 'have'} not reached ${every}.`;
   };
   return [
     { id: 'replication', jobs: settled, tell, wait: 'The replication lag of one update' },
@@ -74,8 +75,8 @@ export function replicationWork(world: World, replication: Replication, agree: b
   ];
 }
 
-function tellRefills({ waiting }: Tally): string {
-  return `A replica lost its disk and has ${waiting > 0 ? 'not ' : ''}got all its data back.`;
+function tellRefills({ waiting }: Tally): Words {
+  return say`A replica lost its disk and has ${waiting > 0 ? 'not ' : ''}got all its data back.`;
 }
 
 /** An update that went with a disk, or an id that was given twice after that. */
@@ -86,14 +87,14 @@ export function wipeHarm(world: World, replication: Replication): OutcomeTelling
   if (gone)
     return {
       result: 'allowed',
-      text: `${gone.process} accepted ${gone.name}. After the loss of a disk, no replica has it.`,
+      text: say`${gone.process} accepted ${gone.name}. After the loss of a disk, no replica has it.`,
     };
   const ids = new Set<string>();
   const reused = updates.find(({ stream, rank }) => ids.size === ids.add(`${stream} ${rank}`).size);
   return (
     reused && {
       result: 'allowed',
-      text: `${reused.process} lost its disk and accepted ${reused.name} without knowing all its earlier updates, so ids can collide.`,
+      text: say`${reused.process} lost its disk and accepted ${reused.name} without knowing all its earlier updates, so ids can collide.`,
     }
   );
 }
@@ -102,14 +103,14 @@ export function wipeHarm(world: World, replication: Replication): OutcomeTelling
 export function reuseRisk(
   run: RunSoFar,
   replicationOf: (run: RunSoFar) => Replication,
-  update: string,
+  update: Words,
 ): Risk | undefined {
   for (const fault of run.scenario.faults) {
     if (fault.kind !== 'wipe') continue;
     const own = replicationOf(run).updates.filter(({ process }) => process === fault.process);
     if (own.some(({ at }) => at < fault.at) && own.some(({ at }) => at > fault.at))
       return {
-        text: `${fault.process} lost its disk, so it can use an id twice if it accepts ${update} before it has its data back.`,
+        text: say`${fault.process} lost its disk, so it can use an id twice if it accepts ${update} before it has its data back.`,
       };
   }
   return undefined;
@@ -121,7 +122,7 @@ export function replicaWait(process: ProcessId, world: World, replication: Repli
   const arrivalOf = arrivalsOf(replication, world.at);
   const update = all.includes(process) && replication.updates.find((one) => arrivalOf(one, process) === Infinity);
   if (!update) return undefined;
-  return { text: `${process} lacks ${update.name}.`, needs: all.filter((id) => arrivalOf(update, id) < Infinity) };
+  return { text: say`${process} lacks ${update.name}.`, needs: all.filter((id) => arrivalOf(update, id) < Infinity) };
 }
 
 /** The replicas that have not crashed. Nothing is owed to the others. */
@@ -130,11 +131,11 @@ export function survivors({ processes }: World): readonly ProcessId[] {
 }
 
 /** The survivors with a verb: "All replicas have" or "S2, the only replica left, has". */
-export function survivorsDo(world: World, singular: string, plural: string): string {
+export function survivorsDo(world: World, singular: string, plural: string): Words {
   const left = survivors(world);
   const areAll = left.length === replicasIn(world).length;
-  if (left.length === 1) return `${left[0]}${areAll ? '' : ', the only replica left,'} ${singular}`;
-  return `${left.length === 2 ? 'Both' : 'All'} ${areAll ? '' : 'remaining '}replicas ${plural}`;
+  if (left.length === 1) return say`${left[0]}${areAll ? '' : say`, the only replica left,`} ${singular}`;
+  return say`${left.length === 2 ? 'Both' : 'All'} ${areAll ? '' : 'remaining '}replicas ${plural}`;
 }
 
 /** `values`: what each survivor holds. */

@@ -1,5 +1,6 @@
 /** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
 
+import { say, type Words } from '#say';
 import { count, joined } from '../../core/base/words.ts';
 import type { ClientState, ProcessId, Tally, TextResult, World } from '../../core/sim/define.ts';
 import { clientIn } from './retries.ts';
@@ -11,26 +12,26 @@ export function waitingClient<Memory>(world: World, process: ProcessId): ClientS
 }
 
 /** "The write", "Both writes", "All 9 writes" or "2 of 9 writes". */
-export function shareOf(part: number, all: number, noun: string): string {
-  if (part < all) return `${part} of ${count(all, noun)}`;
-  return all === 1 ? `The ${noun}` : all === 2 ? `Both ${noun}s` : `All ${all} ${noun}s`;
+export function shareOf(part: number, all: number, noun: string): Words {
+  if (part < all) return say`${part} of ${count(all, noun)}`;
+  return all === 1 ? say`The ${noun}` : all === 2 ? say`Both ${noun}s` : say`All ${all} ${noun}s`;
 }
 
 export function tellAnswers(
   { planned, done, refused, unsent }: Tally,
   noun: string,
   verbs = { done: 'got an answer', refused: 'failed' },
-): string {
+): Words {
   if (done + refused + unsent === 0 && planned > 1)
-    return `${planned === 2 ? `Neither ${noun}` : `None of the ${planned} ${noun}s`} got an answer.`;
-  const tell = (part: number, verb: string) => part > 0 && `${shareOf(part, planned, noun)} ${verb}.`;
+    return say`${planned === 2 ? say`Neither ${noun}` : say`None of the ${planned} ${noun}s`} got an answer.`;
+  const tell = (part: number, verb: Words) => part > 0 && say`${shareOf(part, planned, noun)} ${verb}.`;
   return joined(
     done === planned
       ? [tell(done, verbs.done)]
       : [
           tell(refused, verbs.refused),
           tell(planned - done - refused - unsent, 'got no answer'),
-          tell(unsent, `${unsent === 1 ? 'was' : 'were'} never sent`),
+          tell(unsent, say`${unsent === 1 ? 'was' : 'were'} never sent`),
         ],
   );
 }

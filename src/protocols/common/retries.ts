@@ -1,4 +1,5 @@
 /** Sentences for clients made by `retryingClient`. */
+import { fromTrace } from '#say';
 import * as strings from '#strings/common-cluster.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
 import { tellGiveUp } from '../../core/sim/define/tell.ts';
@@ -26,7 +27,7 @@ export function currentOperation(world: World, process: ProcessId): OperationInp
 export function tellRetry({ event, who: process, world, past }: Occasion): Telling | undefined {
   const { cause } = event;
   if (event.kind === 'step' && event.name === 'give-up')
-    return { text: asSentence(tellGiveUp(process)), title: strings.titleGivesUp(process) };
+    return { text: fromTrace(asSentence(tellGiveUp(process))), title: strings.titleGivesUp(process) };
   if (event.kind !== 'send' || cause === undefined || past.word(cause) !== 'requestTimeout') return undefined;
   const operation = currentOperation(world(), process);
   // After giving up, the send belongs to the next operation.

@@ -1,7 +1,8 @@
 /** The story that a Lamport clock and vector clocks share: mostly what faults do to them. */
 
+import { say, type Words } from '#say';
 import * as strings from '#strings/common-logical-clocks.ts';
-import { abridged } from '../../core/base/words.ts';
+import { abridged, joined } from '../../core/base/words.ts';
 import type { Fault } from '../../core/model/scenario.ts';
 import { type ClockValue, clockText } from '../../core/model/trace/logical-clock.ts';
 import {
@@ -63,7 +64,7 @@ export function clockNarration<Value extends ClockValue>(
     return {
       ...told,
       title,
-      text: [...others.map((one) => quoting(wordsOf(one), briefly(one))), quoting(words, own)].join(' '),
+      text: joined([...others.map((one) => quoting(wordsOf(one), briefly(one))), quoting(words, own)]),
       covers: (fault: Fault) => fault.kind === 'trigger' && others.some(({ process }) => process === fault.process),
     };
   };
@@ -77,12 +78,12 @@ function actionsBeside<Value extends ClockValue>({ event }: StampedEvent<Value>,
     .reverse();
 }
 
-function briefly({ process, value, of, to = '' }: StampedEvent<ClockValue>): string {
-  return `${of === 'send' ? strings.countsSend(process, clockText(value), to) : strings.countsLocal(process, clockText(value))}.`;
+function briefly({ process, value, of, to = '' }: StampedEvent<ClockValue>): Words {
+  return say`${of === 'send' ? strings.countsSend(process, clockText(value), to) : strings.countsLocal(process, clockText(value))}.`;
 }
 
-function quoting(words: string | undefined, text: string): string {
-  return words === undefined ? text : `“${abridged(words, QUOTED.text)}”: ${text}`;
+function quoting(words: string | undefined, text: Words): Words {
+  return words === undefined ? text : say`“${abridged(words, QUOTED.text)}”: ${text}`;
 }
 
 function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
@@ -96,8 +97,8 @@ function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
   if (event.reason !== 'crashed' && world().processes[lane]?.status === 'crashed') return undefined;
   const text =
     event.reason === 'crashed'
-      ? strings.lostAtCrashed(`<fault>${stamp}</fault>`, process, to)
-      : strings.lostAndStays(`<fault>${stamp}</fault>`, process, to, clockText(clockIn(world(), lane)));
+      ? strings.lostAtCrashed(say`<fault>${stamp}</fault>`, process, to)
+      : strings.lostAndStays(say`<fault>${stamp}</fault>`, process, to, clockText(clockIn(world(), lane)));
   // The loss must not hide an event of the same instant.
   const weight = past.at(event.id - 1) === event.at ? 'detail' : 'turn';
   return {

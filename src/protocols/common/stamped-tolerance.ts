@@ -1,4 +1,5 @@
 /** Why faults leave the timestamps of a logical clock right, and when a lost disk may not. */
+import type { Words } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -37,7 +38,7 @@ function reasonFor(fault: Fault, trace: Trace, hit: readonly EventId[], reasons:
 }
 
 /** A process has lost its disk after its first event, and has run again. */
-export function forgottenClock({ scenario, trace }: RunSoFar, tell: (process: ProcessId) => string): Risk | undefined {
+export function forgottenClock({ scenario, trace }: RunSoFar, tell: (process: ProcessId) => Words): Risk | undefined {
   const wiped = scenario.faults
     .filter((fault) => fault.kind === 'wipe')
     .find(({ process, at }) => {

@@ -1,5 +1,6 @@
 /** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
 
+import { areSameWords, say, type Words } from '#say';
 import { joined } from '../../core/base/words.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { operationText } from '../../core/model/trace/operation-text.ts';
@@ -26,12 +27,12 @@ interface ClientWords {
   /** Tells the servers from other processes that a client sends to. */
   readonly isServer?: (process: ProcessId) => boolean;
   /** The object of "retries". */
-  readonly name?: (operation: OperationInput) => string;
+  readonly name?: (operation: OperationInput) => Words;
   readonly retryTitle?: (operation: OperationInput) => string;
   /** What keeps the call from an answer now. By default, that its server is down or out of reach. */
-  readonly hindrance?: (call: Call, world: World) => string;
+  readonly hindrance?: (call: Call, world: World) => Words;
   /** Why no server can take the operation. It says more than the state of the one that a client happens to try. */
-  readonly outage?: (world: World, isRead: boolean) => string | undefined;
+  readonly outage?: (world: World, isRead: boolean) => Words | undefined;
 }
 
 interface ClientTeller {
@@ -61,7 +62,7 @@ export function storeClients({
       if (givesUp) {
         const doubt = operation.op !== 'read' && 'It does not know whether the operation took effect.';
         const text = joined([
-          `${client} <fault>gives up</fault> on ${name(operation)}.`,
+          say`${client} <fault>gives up</fault> on ${name(operation)}.`,
           doubt,
           call.loss || tellUnreachable(call, world),
         ]);
@@ -71,10 +72,10 @@ export function storeClients({
       if (!state?.current || state.tries < 2) return undefined;
       const why = server && hasStoppedSince(world, client, server, wait) ? '' : hindrance(call, world);
       return {
-        text: joined([`${client} <fault>times out</fault> and retries ${name(operation)}.`, why || call.loss]),
+        text: joined([say`${client} <fault>times out</fault> and retries ${name(operation)}.`, why || call.loss]),
         title: retryTitle?.(operation) ?? `${client} retries`,
         // The fault's own sentence has said that a server is out of reach.
-        weight: why !== '' && why === tellUnreachable(call, world) ? 'detail' : 'turn',
+        weight: why !== '' && areSameWords(why, tellUnreachable(call, world)) ? 'detail' : 'turn',
         focus: { chain: 0 },
       };
     },
@@ -82,22 +83,24 @@ export function storeClients({
       const call = clientIn(world, process)?.current ? lastCall(trace, process, isServer) : undefined;
       if (call === undefined) return undefined;
       const why = outage?.(world, call.operation.op === 'read') || hindrance(call, world);
-      const what = `${call.server === undefined ? 'an answer to' : `${call.server} to answer`} ${name(call.operation)}`;
+      const what = say`${call.server === undefined ? 'an answer to' : say`${call.server} to answer`} ${name(call.operation)}`;
       // A reason of the protocol's own leaves no room for the request in an outcome.
       return {
-        text: why === tellUnreachable(call, world) ? joined([`${process} waits for ${what}.`, why || call.loss]) : why,
+        text: areSameWords(why, tellUnreachable(call, world))
+          ? joined([say`${process} waits for ${what}.`, why || call.loss])
+          : why,
       };
     },
   };
 }
 
 /** Empty if the call's server is up and in reach. */
-export function tellUnreachable({ client, server }: Call, world: World): string {
+export function tellUnreachable({ client, server }: Call, world: World): Words {
   return tellObstacles(world, client, server === undefined ? [] : [server]);
 }
 
-function nameOf(operation: OperationInput): string {
-  return operation.op === 'read' ? `its read of ${operation.key}` : operationText(operation);
+function nameOf(operation: OperationInput): Words {
+  return operation.op === 'read' ? say`its read of ${operation.key}` : operationText(operation);
 }
 
 function lastCall(trace: Trace, client: ProcessId, isServer: ClientWords['isServer'] = () => true): Call | undefined {

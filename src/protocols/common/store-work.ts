@@ -1,4 +1,5 @@
 /** Work and measures that replicated data stores share. */
+import type { Words } from '#say';
 import { countWhile } from '../../core/base/count-while.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
@@ -8,8 +9,8 @@ import type { World } from '../../core/sim/world.ts';
 
 export interface Outage {
   /** "Writes are blocked at the end." */
-  readonly text: string;
-  readonly reason?: string | undefined;
+  readonly text: Words;
+  readonly reason?: Words | undefined;
 }
 
 /** Being in service at the end, whether or not a client still asks. An outage that ends by itself does not count. */

@@ -1,13 +1,14 @@
 /** What the Lamport clock says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
+import { say } from '#say';
 
 export const localEvent = (process: string, before: number, value: number) =>
-  `${process} had counted to ${before}. Its local step is event ${value}.`;
+  say`${process} had counted to ${before}. Its local step is event ${value}.`;
 export const sendEvent = (process: string, before: number, value: number) =>
-  `${process} had counted to ${before}. Its send event is ${value}, and the message carries the ${value}.`;
+  say`${process} had counted to ${before}. Its send event is ${value}, and the message carries the ${value}.`;
 export const receiveEvent = (process: string, before: number, received: number, value: number) =>
-  `${process} had counted to ${before}. The message says ${received}. So the receive event is <now>max(${before}, ${received}) + 1 = ${value}</now>.`;
+  say`${process} had counted to ${before}. The message says ${received}. So the receive event is <now>max(${before}, ${received}) + 1 = ${value}</now>.`;
 export const ignoresNumber = (process: string, before: number, received: number, value: number) =>
-  `${process} ignores the ${received} in the message and counts <fault>${before} + 1 = ${value}</fault>. So the effect has no larger number than its cause.`;
+  say`${process} ignores the ${received} in the message and counts <fault>${before} + 1 = ${value}</fault>. So the effect has no larger number than its cause.`;
 
 export const notSmaller = (earlier: number, first: string, later: number, second: string) =>
   `An event of ${first} with the number ${earlier} happened before one of ${second} with the number ${later}, but its number is not smaller.`;
@@ -27,9 +28,9 @@ export const concurrent = 'concurrent';
 export const equalTitle = 'Equal numbers';
 export const smallerTitle = 'Smaller, but no cause';
 export const equalNumbers = (first: string, second: string, value: number) =>
-  `${first} and ${second} each count their own event as ${value}. The names break the tie: ${first} comes first in the total order.`;
+  say`${first} and ${second} each count their own event as ${value}. The names break the tie: ${first} comes first in the total order.`;
 export const smallerButLater = (process: string, value: number, other: string, larger: number) =>
-  `Event ${value} of ${process} has a smaller number than event ${larger} of ${other}, but did not cause it.`;
+  say`Event ${value} of ${process} has a smaller number than event ${larger} of ${other}, but did not cause it.`;
 export const causesAreSmaller =
   'The numbers grow along every line and arrow, so every cause has a smaller number than its effect.';
 
@@ -40,4 +41,4 @@ export const whyLate =
   'A receive takes the maximum and adds 1, so it follows its send however late the message arrives.';
 export const whyCopied = 'The copy is one more receive event, so it too gets a larger number than the send.';
 export const lostDisk = (process: string) =>
-  `${process} has lost its counter with its disk, so a new event can get a smaller number than an earlier one.`;
+  say`${process} has lost its counter with its disk, so a new event can get a smaller number than an earlier one.`;

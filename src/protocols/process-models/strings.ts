@@ -1,4 +1,5 @@
 /** What the process models say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
+import { say, type Words } from '#say';
 import { count as counted } from '../../core/base/words.ts';
 
 export const addOne = 'add 1';
@@ -28,19 +29,19 @@ export const wouldLose = (count: number) => `a crash now would lose ${counted(co
 export const restarted = (count: number) => `restarted with ${count} from its disk: nothing is lost`;
 
 export const writesThenAnswers = (process: string, count: number) =>
-  `${process} counts ${count}, writes it to disk, then answers.`;
+  say`${process} counts ${count}, writes it to disk, then answers.`;
 export const answersFirst = (process: string, count: number, disk: number) =>
-  `${process} counts ${count} in memory and answers. Its disk still says ${disk}.`;
-export const writes = (process: string, count: number) => `${process} writes ${count} to its disk.`;
+  say`${process} counts ${count} in memory and answers. Its disk still says ${disk}.`;
+export const writes = (process: string, count: number) => say`${process} writes ${count} to its disk.`;
 export const crashes = (process: string, disk: number) =>
-  `${process} crashes. Its memory is lost, its disk still says ${disk}.`;
+  say`${process} crashes. Its memory is lost, its disk still says ${disk}.`;
 export const keepsCount = (process: string, client: string) =>
-  `${process} keeps a count for ${client}: in memory, and on disk.`;
+  say`${process} keeps a count for ${client}: in memory, and on disk.`;
 export const startsAgain = (process: string, count: number) =>
-  `${process} starts again and reads ${count} from its disk.`;
+  say`${process} starts again and reads ${count} from its disk.`;
 export const additionsLost = (count: number) => `${counted(count, 'acknowledged addition')} lost.`;
 export const lies = (server: string, count: number, client: string, told: number) =>
-  `${server} has lied: it had counted ${count}, but its reply tells ${client} ${told}.`;
+  say`${server} has lied: it had counted ${count}, but its reply tells ${client} ${told}.`;
 
 export const comesBackWith = (process: string, kept: number, acknowledged: number) =>
   `${process} comes back with ${kept} additions; ${acknowledged} were acknowledged`;
@@ -59,38 +60,40 @@ export const readsDisk = (count: number) => `restart: reads ${count} from disk`;
 export const keepsTheCount = 'keeps the count';
 export const countOf = (server: string, client: string) => `Count that ${server} keeps for ${client}`;
 export const erasedMemory = 'The crash erased the memory';
-export const diskKept = (count: number) => `the disk kept the count of ${count}`;
-export const endRecovered = (crash: string, disk: string, server: string) =>
-  `${crash}, but ${disk}. ${server} restarted from there and lost nothing that it had acknowledged.`;
+export const diskKept = (count: number) => say`the disk kept the count of ${count}`;
+export const endRecovered = (crash: Words, disk: Words, server: string) =>
+  say`${crash}, but ${disk}. ${server} restarted from there and lost nothing that it had acknowledged.`;
 export const endLost = (server: string) =>
-  `${server} replied before it wrote to disk, so a crash erased additions that it had acknowledged.`;
+  say`${server} replied before it wrote to disk, so a crash erased additions that it had acknowledged.`;
 export const endLied = (server: string, client: string) =>
-  `${server} told ${client} false counts. With arbitrary faults, a process may say anything.`;
-export const endStopped = (process: string) => `${process} never comes back. The crash-stop model allows that.`;
-export const endCalm = (server: string, count: number) => `${server} never crashed, and has counted to ${count}.`;
+  say`${server} told ${client} false counts. With arbitrary faults, a process may say anything.`;
+export const endStopped = (process: string) => say`${process} never comes back. The crash-stop model allows that.`;
+export const endCalm = (server: string, count: number) => say`${server} never crashed, and has counted to ${count}.`;
 
-export const endWiped = (server: string) => `${server} lost its disk, and with it additions that it had acknowledged.`;
+export const endWiped = (server: string) =>
+  say`${server} lost its disk, and with it additions that it had acknowledged.`;
 export const aRetry = 'A retry';
 export const asksAgain = (client: string, request: number) =>
-  `${client} has no reply to request ${request}, so it asks again.`;
+  say`${client} has no reply to request ${request}, so it asks again.`;
 export const knownNumber = 'An old number';
 export const countsOnce = (server: string, request: number) =>
-  `The number of request ${request} is not new to ${server}, so it replies without counting.`;
-export const noAnswer = (client: string) => `${client} has had no answer.`;
-export const noAnswerSince = (client: string, time: string) => `${client} has had no answer since ${time}.`;
-export const getsAnswers = (client: string) => `${client} keeps getting answers.`;
+  say`The number of request ${request} is not new to ${server}, so it replies without counting.`;
+export const noAnswer = (client: string) => say`${client} has had no answer.`;
+export const noAnswerSince = (client: string, time: string) => say`${client} has had no answer since ${time}.`;
+export const getsAnswers = (client: string) => say`${client} keeps getting answers.`;
 export const longestGap = 'The longest time without an answer';
 export const nothingLost = 'No acknowledged addition is lost.';
 export const lostCount = 'The number of lost additions';
 export const lieCount = 'The number of false counts';
 export const finalCount = 'The count at the end';
-export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
+export const awaitsReply = (client: string, request: number) =>
+  say`${client} waits for the reply to request ${request}.`;
 export const endReused = (client: string, server: string, count: number) =>
-  `${client} lost its disk and used old request numbers again. ${server} acknowledged ${counted(count, 'addition')} without counting.`;
+  say`${client} lost its disk and used old request numbers again. ${server} acknowledged ${counted(count, 'addition')} without counting.`;
 export const trueCount = 'true count';
 export const lastAnswer = (time: string) => `last answer: ${time}`;
 export const asksInVain = (server: string, client: string) =>
-  `${server} has crashed, and in the crash-stop model it never comes back. ${client} cannot know that, and asks again in vain.`;
+  say`${server} has crashed, and in the crash-stop model it never comes back. ${client} cannot know that, and asks again in vain.`;
 
 export const countTitle = 'Counting a request';
 export const asksCount = (server: string) => `Does ${server} add 1 for this request?`;
@@ -107,10 +110,10 @@ export const arbitraryModel = 'Arbitrary faults';
 export const writeBeforeReplying = 'Write, then reply';
 
 export const mayLie = (server: string, client: string) =>
-  `With arbitrary faults, ${server} may report a false count, and ${client} cannot notice that.`;
+  say`With arbitrary faults, ${server} may report a false count, and ${client} cannot notice that.`;
 export const keepsNumber = (client: string) =>
-  `${client} keeps its request number on disk, so it goes on where it stopped.`;
+  say`${client} keeps its request number on disk, so it goes on where it stopped.`;
 export const writesFirst = (server: string) =>
-  `${server} writes each count to disk before it replies, so a crash loses nothing that it has acknowledged.`;
+  say`${server} writes each count to disk before it replies, so a crash loses nothing that it has acknowledged.`;
 
 // Why a setting has its effect.

@@ -1,4 +1,5 @@
 /** What Raft says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in its definition. */
+import { say, type Words } from '#say';
 import { listOf } from '../../core/base/words.ts';
 
 export const readsCaption =
@@ -102,26 +103,26 @@ export const allApplied = (index: number) => `All have applied the log up to ind
 export const staysBehind = (process: string) => `${process} has not applied what others have, though all is quiet.`;
 
 export const leaderTruncates = (process: string, from: number) =>
-  `${process} is the new leader and removes its own entries from index ${from} on.`;
+  say`${process} is the new leader and removes its own entries from index ${from} on.`;
 export const followerTruncates = (process: string, from: number) =>
-  `${process} replaces its entries from index ${from} on with the leader’s: where logs differ, the leader’s log wins.`;
+  say`${process} replaces its entries from index ${from} on with the leader’s: where logs differ, the leader’s log wins.`;
 export const oldLeaderTruncates = (process: string, from: number) =>
-  `${process} steps down and deletes its conflicting entries from index ${from} on.`;
+  say`${process} steps down and deletes its conflicting entries from index ${from} on.`;
 export const wins = (process: string, term: number) =>
-  `${process} has the votes of a majority: it is <settled>the leader of term ${term}</settled>.`;
+  say`${process} has the votes of a majority: it is <settled>the leader of term ${term}</settled>.`;
 export const winsTooLate = (process: string, term: number, other: string, later: number) =>
-  `${process} wins term ${term} and believes that it leads. But ${other} has already won term ${later}.`;
+  say`${process} wins term ${term} and believes that it leads. But ${other} has already won term ${later}.`;
 export const titleWinsTooLate = (process: string) => `${process} wins too late`;
 export const winsByCountingTwice = (process: string, voter: string, count: number, all: number, term: number) =>
-  `${process} counts the vote of ${voter} again. It becomes the leader of term ${term} with the votes of only ${count} of ${all} servers.`;
+  say`${process} counts the vote of ${voter} again. It becomes the leader of term ${term} with the votes of only ${count} of ${all} servers.`;
 export const twoLeaders = (other: string, term: number, process: string) =>
-  `${other} leads term ${term}, and now ${process} does too: two leaders in one term.`;
+  say`${other} leads term ${term}, and now ${process} does too: two leaders in one term.`;
 export const waitForLeader = (servers: number) =>
-  `${servers} servers wait for a leader. The first whose timer runs out asks for votes.`;
+  say`${servers} servers wait for a leader. The first whose timer runs out asks for votes.`;
 export const isCommitted = (index: number, holders: readonly string[], all: number, process: string) =>
-  `${process} knows that entry ${index} is on ${listOf(holders)}, a majority of ${all}, so ${process} <settled>commits it</settled>.`;
+  say`${process} knows that entry ${index} is on ${listOf(holders)}, a majority of ${all}, so ${process} <settled>commits it</settled>.`;
 export const isCommittedAlone = (index: number, holders: readonly string[], all: number, process: string) =>
-  `Entry ${index} is only on ${listOf(holders)}, no majority of ${all}. ${process} commits it anyway, so the next leader may lack it.`;
+  say`Entry ${index} is only on ${listOf(holders)}, no majority of ${all}. ${process} commits it anyway, so the next leader may lack it.`;
 
 export const snapshotUpTo = (index: number) => `snapshot 1–${index}`;
 export const takesSnapshot = (who: string, index: number) =>
@@ -139,38 +140,38 @@ export const abortsTransfer = (who: string, to: string) => `${who} goes on leadi
 export const askPreVote = 'pre-vote?';
 export const timeoutNow = 'timeout now';
 export const isCommittedJointly = (index: number, holders: readonly string[], process: string) =>
-  `Entry ${index} is on ${listOf(holders)}, a majority of the old voters and of the new: ${process} <settled>commits it</settled>.`;
+  say`Entry ${index} is on ${listOf(holders)}, a majority of the old voters and of the new: ${process} <settled>commits it</settled>.`;
 export const refusesPreVote = (voter: string, process: string) =>
-  `${voter} would not vote for ${process}. Asking has deposed nobody.`;
+  say`${voter} would not vote for ${process}. Asking has deposed nobody.`;
 export const refusesPreVoteForLeader = (voter: string, process: string, leads: boolean) =>
-  `${voter} would not vote for ${process}: it still ${leads ? 'leads' : 'hears a leader'}. Asking has deposed nobody.`;
+  say`${voter} would not vote for ${process}: it still ${leads ? 'leads' : 'hears a leader'}. Asking has deposed nobody.`;
 export const refusesPreVoteByTerm = (voter: string, process: string, term: number) =>
-  `${voter} would not vote for ${process}: it is already in term ${term}.`;
+  say`${voter} would not vote for ${process}: it is already in term ${term}.`;
 export const refusesPreVoteForLog = (voter: string, process: string) =>
-  `${voter} would not vote for ${process}, whose log is less up to date than its own.`;
+  say`${voter} would not vote for ${process}, whose log is less up to date than its own.`;
 export const titleIgnored = 'Candidate ignored';
 export const ignoresForLease = (voter: string, process: string, leader: string) =>
-  `${voter} ignores the candidate ${process}: the lease of ${leader} still binds it. Each heartbeat renews its promise not to vote.`;
+  say`${voter} ignores the candidate ${process}: the lease of ${leader} still binds it. Each heartbeat renews its promise not to vote.`;
 export const ignoresForOldLease = (voter: string, process: string) =>
-  `${voter} ignores the candidate ${process}: an earlier leader’s lease may still bind it.`;
+  say`${voter} ignores the candidate ${process}: an earlier leader’s lease may still bind it.`;
 export const ignoresForLeader = (voter: string, process: string, leads: boolean) =>
-  `${voter} ignores the candidate ${process}, because it still ${leads ? 'leads' : 'hears a leader'}.`;
+  say`${voter} ignores the candidate ${process}, because it still ${leads ? 'leads' : 'hears a leader'}.`;
 export const ignoresOutsider = (voter: string, process: string) =>
-  `${voter} ignores the candidate ${process}, which is not a voter in its configuration.`;
+  say`${voter} ignores the candidate ${process}, which is not a voter in its configuration.`;
 export const leaseBinds = (leader: string, voters: readonly string[]) =>
-  `${leader} has no majority, but keeps renewing the lease that forbids ${listOf(voters)} to vote for another leader.`;
+  say`${leader} has no majority, but keeps renewing the lease that forbids ${listOf(voters)} to vote for another leader.`;
 export const leaderBinds = (leader: string, voters: readonly string[]) =>
-  `${leader} has no majority, but its heartbeats keep ${listOf(voters)} from voting for another leader.`;
+  say`${leader} has no majority, but its heartbeats keep ${listOf(voters)} from voting for another leader.`;
 export const asksForPreVotes = (process: string, term: number) =>
-  `${process} timed out. It stays in term ${term} and first asks whether it would be elected. Unlike a newer term, that deposes no leader.`;
+  say`${process} timed out. It stays in term ${term} and first asks whether it would be elected. Unlike a newer term, that deposes no leader.`;
 export const takesOver = (process: string, term: number) =>
-  `The leader tells ${process} to take over. ${process} becomes a candidate in term ${term} at once, without waiting for its election timeout.`;
+  say`The leader tells ${process} to take over. ${process} becomes a candidate in term ${term} at once, without waiting for its election timeout.`;
 export const winsPreVote = (process: string, term: number) =>
-  `A majority would elect ${process}. Now it <now>asks for votes</now> in term ${term}.`;
+  say`A majority would elect ${process}. Now it <now>asks for votes</now> in term ${term}.`;
 export const appendsConfiguration = (process: string, index: number, voters: readonly string[]) =>
-  `${process} changes the cluster with entry ${index}: the voters are ${listOf(voters)}. Each server switches as soon as it has that entry.`;
+  say`${process} changes the cluster with entry ${index}: the voters are ${listOf(voters)}. Each server switches as soon as it has that entry.`;
 export const entersJoint = (process: string, old: readonly string[], voters: readonly string[]) =>
-  `Joint consensus: ${process} now needs a majority of the old voters ${listOf(old)}, and a majority of the new voters ${listOf(voters)}.`;
+  say`Joint consensus: ${process} now needs a majority of the old voters ${listOf(old)}, and a majority of the new voters ${listOf(voters)}.`;
 export const snapshot = 'snapshot';
 export const voters = 'voters';
 export const addServer = 'Add to the cluster';
@@ -178,20 +179,20 @@ export const makeLeader = 'Make leader';
 export const removeServer = 'Remove from the cluster';
 
 export const isDeposed = (process: string, old: number, term: number) =>
-  `${process} was the leader of term ${old}. It hears of the newer term ${term} and steps down.`;
+  say`${process} was the leader of term ${old}. It hears of the newer term ${term} and steps down.`;
 export const splitVote = (count: number, old: number, process: string, term: number) =>
-  `${count} candidates split the votes of term ${old}, and nobody has won. ${process} <now>asks for votes</now> in term ${term}.`;
+  say`${count} candidates split the votes of term ${old}, and nobody has won. ${process} <now>asks for votes</now> in term ${term}.`;
 export const sendsHeartbeats = (process: string) =>
-  `${process} sends heartbeats. Each one that arrives restarts an election timer, which prevents a new election.`;
+  say`${process} sends heartbeats. Each one that arrives restarts an election timer, which prevents a new election.`;
 export const replicates = (process: string, value: string, index: number) =>
-  `${process} appends ${value} to its log as entry ${index}. The entry now needs a majority.`;
+  say`${process} appends ${value} to its log as entry ${index}. The entry now needs a majority.`;
 export const getsMissed = (process: string, first: number, last: number) =>
-  `${process} has fallen behind. It gets the missing entries ${first} to ${last} from the leader.`;
-export const reads = (process: string, value: string) => `${process} reads ${value}.`;
-export const readsStale = (process: string, value: string, newer: string) =>
-  `${process} reads the old value ${value}, although ${newer} was confirmed before it asked.`;
+  say`${process} has fallen behind. It gets the missing entries ${first} to ${last} from the leader.`;
+export const reads = (process: string, value: string) => say`${process} reads ${value}.`;
+export const readsStale = (process: string, value: Words, newer: string) =>
+  say`${process} reads the old value ${value}, although ${newer} was confirmed before it asked.`;
 export const endsUnstable = (count: number) =>
-  `A newer term deposed the leader ${count} times. Raft allows that, but commits nothing without a leader.`;
+  say`A newer term deposed the leader ${count} times. Raft allows that, but commits nothing without a leader.`;
 export const allAnswered = 'Every operation was answered.';
 export const titleNoLeader = 'No leader yet';
 export const titleAsksFirst = (process: string) => `${process} asks first`;
@@ -224,142 +225,144 @@ export const legendTentative = 'not yet known as committed';
 export const client = 'client';
 
 export const winsWith = (process: string, voters: readonly string[], count: number, term: number) =>
-  `With <now>the ${count === 1 ? 'vote' : 'votes'} of ${listOf(voters)}</now> and its own, ${process} has a majority and need not wait for more. It is <settled>the leader of term ${term}</settled>.`;
+  say`With <now>the ${count === 1 ? 'vote' : 'votes'} of ${listOf(voters)}</now> and its own, ${process} has a majority and need not wait for more. It is <settled>the leader of term ${term}</settled>.`;
 
 export const cannotCommit = (process: string, value: string) =>
-  `${process} appends ${value}, but cannot commit it for now.`;
-export const stands = (process: string, term: number) => `${process} <now>asks for votes</now> in term ${term}.`;
+  say`${process} appends ${value}, but cannot commit it for now.`;
+export const stands = (process: string, term: number) => say`${process} <now>asks for votes</now> in term ${term}.`;
 export const titleCannotCommit = 'Cannot commit';
 export const titleCannotWin = 'Cannot win';
 
 export const asksForVotes = (process: string, forced: boolean, term: number, count: number) =>
-  `${process} ${forced ? 'is made to time out' : 'timed out'} and <now>asks for votes</now> in term ${term}. It needs ${count}, including its own.`;
+  say`${process} ${forced ? 'is made to time out' : 'timed out'} and <now>asks for votes</now> in term ${term}. It needs ${count}, including its own.`;
 export const getsVote = (voter: string, process: string, count: number, all: number) =>
-  `${voter} votes for ${process}. That makes ${count}, and a majority takes ${all}.`;
-export const endsWithLeader = (process: string, term: number) => `${process} is the leader of term ${term}.`;
-export const endsWithLoss = (count: number) => `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost.`;
+  say`${voter} votes for ${process}. That makes ${count}, and a majority takes ${all}.`;
+export const endsWithLeader = (process: string, term: number) => say`${process} is the leader of term ${term}.`;
+export const endsWithLoss = (count: number) =>
+  say`${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost.`;
 
 export const refusesOldLog = (process: string, candidate: string) =>
-  `${process} refuses to vote for ${candidate}, whose log is less up to date than its own. This rule protects committed entries.`;
+  say`${process} refuses to vote for ${candidate}, whose log is less up to date than its own. This rule protects committed entries.`;
 export const refusesOldTerm = (process: string, candidate: string, term: number) =>
-  `${process} refuses to vote for ${candidate}: it is already in term ${term}.`;
+  say`${process} refuses to vote for ${candidate}: it is already in term ${term}.`;
 export const refusesSecondVote = (process: string, candidate: string, term: number) =>
-  `${process} refuses to vote for ${candidate}: it has already voted in term ${term}.`;
+  say`${process} refuses to vote for ${candidate}: it has already voted in term ${term}.`;
 export const titleVoteRefused = 'Vote refused';
 export const titleOldLog = 'No vote for an old log';
 export const keepsOldEntry = (index: number, term: number, process: string) =>
-  `A majority has entry ${index} of term ${term}, but ${process} does not commit it: a leader counts copies only for entries of its own term.`;
+  say`A majority has entry ${index} of term ${term}, but ${process} does not commit it: a leader counts copies only for entries of its own term.`;
 export const missesCommit = (index: number, term: number, process: string) =>
-  `Entry ${index} of term ${term} is <settled>already committed</settled>, but ${process} does not know that: a leader counts copies only for entries of its own term.`;
+  say`Entry ${index} of term ${term} is <settled>already committed</settled>, but ${process} does not know that: a leader counts copies only for entries of its own term.`;
 export const titleOldEntry = 'An old entry waits';
 
 export const hasVotes = (process: string, count: number, all: number) =>
-  `${process} has ${count} of the ${all} votes that it needs.`;
+  say`${process} has ${count} of the ${all} votes that it needs.`;
 export const needsCopies = (process: string, count: number, index: number) =>
-  `By its own count, ${process} needs ${count} more of the servers to confirm entry ${index}.`;
+  say`By its own count, ${process} needs ${count} more of the servers to confirm entry ${index}.`;
 export const needsOwnEntry = (process: string, index: number) =>
-  `${process} can commit entry ${index} only with a later entry of its own term.`;
+  say`${process} can commit entry ${index} only with a later entry of its own term.`;
 export const inTerm = (process: string, term: number) => `${process} (term ${term})`;
 export const lostCount = 'The number of lost committed entries';
 export const staleCount = 'The number of stale reads';
 export const deposedCount = 'The number of deposed leaders';
 export const ignoringCount = 'The number of followers that ignore a commit';
 export const lostConfirmed = (process: string, index: number, leader: string) =>
-  `${process} has lost entry ${index}. ${leader} still counts that copy, and does not send it again.`;
+  say`${process} has lost entry ${index}. ${leader} still counts that copy, and does not send it again.`;
 export const titleLostLog = 'Confirmed, then lost';
-export const changeRefused = (change: string) => `The leader did not carry out “${change}”.`;
-export const doesWithout = (others: readonly string[]) => `The leader need not wait for ${listOf(others)}.`;
-export const commitsOlder = (index: number) => `That commits entry ${index}, of an older term, too.`;
+export const changeRefused = (change: string) => say`The leader did not carry out “${change}”.`;
+export const doesWithout = (others: readonly string[]) => say`The leader need not wait for ${listOf(others)}.`;
+export const commitsOlder = (index: number) => say`That commits entry ${index}, of an older term, too.`;
 export const findsOtherLogs = (process: string, others: readonly string[]) =>
-  `${process} is the new leader. ${listOf(others)} have entries that it lacks: where logs differ, the leader’s log wins.`;
+  say`${process} is the new leader. ${listOf(others)} have entries that it lacks: where logs differ, the leader’s log wins.`;
 export const winsWithout = (process: string, count: number, all: number, index: number, term: number) =>
-  `${process} is elected by ${count} of its ${all} voters, although its log lacks the committed entry ${index} of term ${term}. As leader, it may overwrite that entry.`;
+  say`${process} is elected by ${count} of its ${all} voters, although its log lacks the committed entry ${index} of term ${term}. As leader, it may overwrite that entry.`;
 export const deposes = (candidate: string, fast: boolean, term: number, process: string) =>
-  `${candidate} heard from no leader in time${fast ? ' by its fast clock' : ''}, and <now>asks for votes</now> in term ${term}. The leader ${process} sees the newer term and must step down.`;
+  say`${candidate} heard from no leader in time${fast ? ' by its fast clock' : ''}, and <now>asks for votes</now> in term ${term}. The leader ${process} sees the newer term and must step down.`;
 export const deposesEarly = (candidate: string, term: number, process: string) =>
-  `${candidate} was made to time out, and <now>asks for votes</now> in term ${term}. The leader ${process} sees the newer term and must step down.`;
-export const hasVoted = (voter: string, candidate: string) => `${voter} has voted for ${candidate}.`;
+  say`${candidate} was made to time out, and <now>asks for votes</now> in term ${term}. The leader ${process} sees the newer term and must step down.`;
+export const hasVoted = (voter: string, candidate: string) => say`${voter} has voted for ${candidate}.`;
 export const votesAreSplit = (term: number, counts: string, needed: number) =>
-  `The votes of term ${term} are split ${counts}, and a majority takes ${needed}.`;
+  say`The votes of term ${term} are split ${counts}, and a majority takes ${needed}.`;
 export const titleVotesSplit = 'A split vote';
 export const forgetsVote = (process: string, first: string, second: string) =>
-  `${process} voted for ${first}, forgot that in a crash, and votes for ${second} in the same term. It now counts for two majorities.`;
+  say`${process} voted for ${first}, forgot that in a crash, and votes for ${second} in the same term. It now counts for two majorities.`;
 export const skipsCheck = (process: string, index: number, before: number) =>
-  `${process} appends entry ${index}, although its entry ${before} is not the leader’s. The logs differ, and nobody notices.`;
+  say`${process} appends entry ${index}, although its entry ${before} is not the leader’s. The logs differ, and nobody notices.`;
 export const isUnavailable = (process: string, servers: readonly string[]) =>
-  `${process} gets no result: it reaches only ${listOf(servers)}, no majority. Raft stays consistent, but is not available to ${process}.`;
-export const answersAlone = (process: string) => `${process} answered from its own copy, without asking a majority.`;
+  say`${process} gets no result: it reaches only ${listOf(servers)}, no majority. Raft stays consistent, but is not available to ${process}.`;
+export const answersAlone = (process: string) => say`${process} answered from its own copy, without asking a majority.`;
 export const answersByLease = (process: string) =>
-  `${process} answered alone, trusting its lease: a majority’s promise not to vote for a while.`;
+  say`${process} answered alone, trusting its lease: a majority’s promise not to vote for a while.`;
 export const answersConfirmed = (process: string) =>
-  `${process} answered only after a majority had confirmed that it is still the leader.`;
+  say`${process} answered only after a majority had confirmed that it is still the leader.`;
 export const stores = 'stores';
 export const valueIs = (value: string) => `value ${value}`;
 export const getsSome = (process: string, index: number, all: number) =>
-  `${process} has fallen behind. The leader sends it the missing entries in batches: it now has ${index} of the ${all} committed ones.`;
+  say`${process} has fallen behind. The leader sends it the missing entries in batches: it now has ${index} of the ${all} committed ones.`;
 export const missedElection = (process: string, paused: boolean, leader: string, term: number) =>
-  `${process} was ${paused ? 'paused' : 'cut off'} when ${leader} was elected, and still acted as leader. Now it hears of the newer term ${term} and steps down.`;
-export const leaderIsDown = (process: string) => `The old leader ${process} is down.`;
+  say`${process} was ${paused ? 'paused' : 'cut off'} when ${leader} was elected, and still acted as leader. Now it hears of the newer term ${term} and steps down.`;
+export const leaderIsDown = (process: string) => say`The old leader ${process} is down.`;
 export const hearsNobody =
   'Its followers still hear it, so they have no reason to replace it. But too few replies get back.';
 export const stillLeads = 'you still lead';
 export const grantsLease = 'lease granted';
 export const splitsAgain = (count: number, term: number) =>
-  `All ${count} servers time out at the same instant again. Each votes for itself, so nobody can win term ${term} either.`;
-export const mayOverwrite = (process: string) => `${process} could still overwrite it.`;
-export const wasCommitted = (index: number) => `But entry ${index} was already committed, and must never be lost.`;
+  say`All ${count} servers time out at the same instant again. Each votes for itself, so nobody can win term ${term} either.`;
+export const mayOverwrite = (process: string) => say`${process} could still overwrite it.`;
+export const wasCommitted = (index: number) => say`But entry ${index} was already committed, and must never be lost.`;
 export const othersMayElect = 'Its heartbeats stop, which clears the way for an election.';
 export const countsOtherVoters = (other: string, count: number, process: string, all: number) =>
-  `${other} thinks that the cluster has ${count} voters, and ${process} that it has ${all}.`;
+  say`${other} thinks that the cluster has ${count} voters, and ${process} that it has ${all}.`;
 
 export const commitsEntry = (index: number) => `commits entry ${index}`;
-export const commits = (process: string, index: number) => `${process} commits entry ${index}.`;
+export const commits = (process: string, index: number) => say`${process} commits entry ${index}.`;
 export const commitsByNoOp = (process: string, value: string) =>
-  `With this no-op, ${process} also commits ${value}, of an older term.`;
-export const readOutdated = (process: string, key: string) => `${process} read an outdated value of ${key}.`;
-export const wasDeposed = (count: number) => `A newer term deposed the leader ${count} times.`;
+  say`With this no-op, ${process} also commits ${value}, of an older term.`;
+export const readOutdated = (process: string, key: string) => say`${process} read an outdated value of ${key}.`;
+export const wasDeposed = (count: number) => say`A newer term deposed the leader ${count} times.`;
 export const endsStranded = (process: string, index: number, leader: string) =>
-  `${process} cannot catch up: it lacks entry ${index}, and the leader ${leader} does not send it.`;
-export const refusesVote = (process: string, candidate: string) => `${process} refuses to vote for ${candidate}.`;
-export const hasSentAgain = (client: string, value: string) => `${client} has sent ${value} again.`;
+  say`${process} cannot catch up: it lacks entry ${index}, and the leader ${leader} does not send it.`;
+export const refusesVote = (process: string, candidate: string) => say`${process} refuses to vote for ${candidate}.`;
+export const hasSentAgain = (client: string, value: string) => say`${client} has sent ${value} again.`;
 
 export const commitsUnchecked = (process: string, index: number, term: number, leader: string, checked: number) =>
-  `${process} commits its own entry ${index} of term ${term}, which ${leader} does not have. The request compared their logs only up to index ${checked}.`;
+  say`${process} commits its own entry ${index} of term ${term}, which ${leader} does not have. The request compared their logs only up to index ${checked}.`;
 export const titleWrongEntry = 'Wrong entry committed';
 export const readyForReads = (process: string, index: number) =>
-  `${process} commits its no-op. Only now does it know that entry ${index} is committed too, so it may answer reads.`;
+  say`${process} commits its no-op. Only now does it know that entry ${index} is committed too, so it may answer reads.`;
 export const readsEarly = (process: string, index: number) =>
-  `${process} answers a read before it has committed an entry of its own term. It does not know that entry ${index} is committed.`;
+  say`${process} answers a read before it has committed an entry of its own term. It does not know that entry ${index} is committed.`;
 export const titleEarlyRead = 'Answered too early';
 export const dropsPreVote = (process: string, candidate: string, asked: number, term: number) =>
-  `${candidate} asks for a pre-vote for term ${asked}. ${process} is in term ${term}, but drops the request and does not say so.`;
+  say`${candidate} asks for a pre-vote for term ${asked}. ${process} is in term ${term}, but drops the request and does not say so.`;
 export const titleDropped = 'Pre-vote dropped';
 export const refusesPreVoteByLog = (voter: string, process: string) =>
-  `${voter} would not vote for ${process}, which has a higher term but an older log. A pre-vote request does not raise ${voter}’s term.`;
+  say`${voter} would not vote for ${process}, which has a higher term but an older log. A pre-vote request does not raise ${voter}’s term.`;
 export const learnsTerm = (voter: string, process: string, term: number) =>
-  `${voter} refuses the pre-vote and names its own term, ${term}. ${process} takes that term, so its next request can ask for a later one.`;
+  say`${voter} refuses the pre-vote and names its own term, ${term}. ${process} takes that term, so its next request can ask for a later one.`;
 export const titleLearnsTerm = (process: string) => `${process} learns the term`;
 export const getsOnlyHeartbeats = (process: string, leader: string, index: number) =>
-  `${process} gets a heartbeat from ${leader}, but still lacks entry ${index}. Each heartbeat restarts its timer, which prevents an election.`;
+  say`${process} gets a heartbeat from ${leader}, but still lacks entry ${index}. Each heartbeat restarts its timer, which prevents an election.`;
 export const titleOnlyHeartbeats = 'Heartbeats, no entries';
 
 export const hasAskedElsewhere = (client: string, value: string, other: string) =>
-  `This request is old: ${client} has since sent ${value} to ${other}.`;
+  say`This request is old: ${client} has since sent ${value} to ${other}.`;
 export const neverCommitted = 'That is safe: they were never committed.';
 export const wasAway = (process: string, paused: boolean, leader: string) =>
-  `${process} was ${paused ? 'paused' : 'cut off'} when ${leader} was elected.`;
+  say`${process} was ${paused ? 'paused' : 'cut off'} when ${leader} was elected.`;
 export const changesNothing = (change: string, voters: readonly string[], process: string, index: number) =>
-  `“${change}” changes nothing: the voters already are ${listOf(voters)}. ${process} still appends it, as entry ${index}.`;
+  say`“${change}” changes nothing: the voters already are ${listOf(voters)}. ${process} still appends it, as entry ${index}.`;
 export const titleSame = 'The same voters';
-export const refusesChange = (process: string, change: string) => `${process} refuses “${change}”.`;
+export const refusesChange = (process: string, change: string) => say`${process} refuses “${change}”.`;
 export const titleChangeRefused = 'Change refused';
-export const tooFewVoters = (count: number) => `At least ${count} voters must remain.`;
-export const isNoVoter = (process: string) => `${process} is not a voter.`;
+export const tooFewVoters = (count: number) => say`At least ${count} voters must remain.`;
+export const isNoVoter = (process: string) => say`${process} is not a voter.`;
 export const learnersAreStuck = (learners: readonly string[], count: number) =>
-  `${listOf(learners)} made no progress as ${count === 1 ? 'a learner' : 'learners'} for an election timeout.`;
-export const takesTooLong = (rounds: number) => `The change was still not possible after ${rounds} election timeouts.`;
+  say`${listOf(learners)} made no progress as ${count === 1 ? 'a learner' : 'learners'} for an election timeout.`;
+export const takesTooLong = (rounds: number) =>
+  say`The change was still not possible after ${rounds} election timeouts.`;
 export const raisesMajority = (before: number, after: number) =>
-  `One more voter would raise the majority from ${before} to ${after}.`;
+  say`One more voter would raise the majority from ${before} to ${after}.`;
 
 export const crashTheLeader = 'Crash the leader';
 export const servers = 'Servers';

@@ -1,4 +1,5 @@
 /** What client, server and broker say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
+import { say, type Words } from '#say';
 
 export const bookedCount = (count: number) => `${count} booked`;
 export const underWay = 'under way';
@@ -49,15 +50,15 @@ export const lostInCrash = (count: number) => `lost ${count} ${count === 1 ? 'me
 export const keepsUntil = (server: string) => `keeps them until ${server} is back`;
 
 export const tellRetry = (process: string, request: number) =>
-  `${process} got no reply, so it sends payment ${request} again. It cannot know whether it was booked.`;
+  say`${process} got no reply, so it sends payment ${request} again. It cannot know whether it was booked.`;
 export const tellBooked = (process: string, account: string, amount: string, client: string, receipt: number) =>
-  `${client} pays ${amount} for ${account}. ${process} books the payment as entry ${receipt} of its ledger.`;
-export const tellRepeat = (retry: string, process: string, once: string) =>
-  `${retry} as an earlier one, so ${process} ${once}. It only repeats its reply.`;
+  say`${client} pays ${amount} for ${account}. ${process} books the payment as entry ${receipt} of its ledger.`;
+export const tellRepeat = (retry: Words, process: string, once: Words) =>
+  say`${retry} as an earlier one, so ${process} ${once}. It only repeats its reply.`;
 export const tellStored = (process: string, request: number, client: string) =>
-  `${process} stores payment ${request} of ${client}. The client need not wait for the server.`;
+  say`${process} stores payment ${request} of ${client}. The client need not wait for the server.`;
 export const tellAnswered = (process: string, request: number) =>
-  `${process} gets the reply: payment ${request} is done.`;
+  say`${process} gets the reply: payment ${request} is done.`;
 
 export const bookedAgain = (payment: string, account: string, amount: string, receipt: number) =>
   `Payment ${payment} (${account} ${amount}) is booked a second time, as entry ${receipt}.`;
@@ -74,25 +75,25 @@ export const withoutBroker = 'there is no broker in this run.';
 export const sameKey = 'This request has the same key';
 export const booksOnce = 'does not book the payment again';
 export const tellKept = (server: string, process: string, request: number) =>
-  `${server} is down, but ${process} stores payment ${request} for later. The client need not wait.`;
+  say`${server} is down, but ${process} stores payment ${request} for later. The client need not wait.`;
 export const tellTooEarly = (process: string, request: number) =>
-  `${process} hears that payment ${request} is accepted, but it is not booked. A crash of the server would lose it.`;
+  say`${process} hears that payment ${request} is accepted, but it is not booked. A crash of the server would lose it.`;
 export const tellOthersOpen = (process: string, request: number) =>
-  `${process} gets the reply to payment ${request}. It did not wait for it: more payments are under way.`;
+  say`${process} gets the reply to payment ${request}. It did not wait for it: more payments are under way.`;
 export const tellNextBegins = (process: string, request: number) =>
-  `${process} gets the reply to payment ${request}. Only now does it send the next one.`;
-export const tellLost = (loss: string, process: string) =>
-  `${loss}. To ${process}, a lost request and a lost reply look the same.`;
+  say`${process} gets the reply to payment ${request}. Only now does it send the next one.`;
+export const tellLost = (loss: Words, process: string) =>
+  say`${loss}. To ${process}, a lost request and a lost reply look the same.`;
 export const tellQueueLost = (process: string) =>
-  `${process} crashes. Its queue was only in memory, so payments that it has confirmed are gone from it.`;
+  say`${process} crashes. Its queue was only in memory, so payments that it has confirmed are gone from it.`;
 export const tellKeysLost = (process: string) =>
-  `${process} crashes. Its ledger is on disk, but it forgets the keys that it has seen.`;
-export const tellNoKey = (process: string, harm: string) =>
-  `Without a key, ${process} takes the copy for a new payment: ${harm}.`;
-export const tellKeyForgotten = (process: string, harm: string) =>
-  `${process} lost the key in a crash, so it takes the copy for a new payment: ${harm}.`;
-export const tellCopyMissed = (process: string, harm: string) =>
-  `${process} takes the copy for a new payment: ${harm}.`;
+  say`${process} crashes. Its ledger is on disk, but it forgets the keys that it has seen.`;
+export const tellNoKey = (process: string, harm: Words) =>
+  say`Without a key, ${process} takes the copy for a new payment: ${harm}.`;
+export const tellKeyForgotten = (process: string, harm: Words) =>
+  say`${process} lost the key in a crash, so it takes the copy for a new payment: ${harm}.`;
+export const tellCopyMissed = (process: string, harm: Words) =>
+  say`${process} takes the copy for a new payment: ${harm}.`;
 export const triesAgain = (process: string) => `${process} retries`;
 export const storedTitle = (request: number) => `Payment ${request} is stored`;
 export const doneTitle = (request: number) => `Payment ${request} is done`;
@@ -104,16 +105,16 @@ export const keyKnown = 'The key is known';
 export const twiceTitle = 'Booked twice';
 export const paidTwice = 'A client has paid twice for the same thing.';
 export const paidTooOften = (count: number) =>
-  `Payments were booked more than once: the ledger has ${count} entries too many.`;
+  say`Payments were booked more than once: the ledger has ${count} entries too many.`;
 export const confirmedNotBooked = (count: number) =>
-  `${count} confirmed ${count === 1 ? 'payment is' : 'payments are'} not in the ledger.`;
+  say`${count} confirmed ${count === 1 ? 'payment is' : 'payments are'} not in the ledger.`;
 export const cannotKnow = 'Without a reply, a client cannot know whether it has paid.';
 export const onceDespiteRetry = 'Every payment is booked exactly once. The server recognised each copy by its key.';
 export const eachOnce = 'Every payment is answered, and booked exactly once.';
 
 export const receiptFor = (receipt: number) => `receipt ${receipt}`;
 
-export const withoutReply = (count: number) => `${count} ${count === 1 ? 'payment has' : 'payments have'} no reply.`;
+export const withoutReply = (count: number) => say`${count} ${count === 1 ? 'payment has' : 'payments have'} no reply.`;
 export const allBooked = 'Every confirmed payment is booked.';
 export const noneTwice = 'No payment is booked twice.';
 export const waitForReply = 'The wait for one reply';
@@ -121,19 +122,19 @@ export const waitForBooking = 'The time from one confirmation to its booking';
 export const extraEntries = 'The number of surplus entries in the ledger at the end';
 export const clientRetries = 'The number of retries by clients';
 export const waitsForAck = (process: string, server: string, number: number) =>
-  `${process} keeps message ${number} until ${server} acknowledges it.`;
+  say`${process} keeps message ${number} until ${server} acknowledges it.`;
 export const waitsForReply = (process: string, request: number) =>
-  `${process} waits for the reply to payment ${request}.`;
+  say`${process} waits for the reply to payment ${request}.`;
 export const nobodyHolds = 'No queue holds them any more.';
 export const lostPayments = 'The number of confirmed payments that are in no ledger or queue';
 export const booksPayment = (request: number) => `books payment ${request}`;
 export const took = (count: number, time: string) => `${count} payments take ${time}`;
-export const tellInTurn = (process: string, total: string) =>
-  `Synchronous calls: ${process} waits for each reply before it sends the next request. ${total}.`;
-export const tellAtOnce = (process: string, total: string) =>
-  `Asynchronous calls: ${process} sends each request without waiting for a reply. ${total}.`;
-export const tellNoRetry = (loss: string, process: string) =>
-  `${loss}. ${process} never retries, so it keeps waiting for a reply.`;
+export const tellInTurn = (process: string, total: Words) =>
+  say`Synchronous calls: ${process} waits for each reply before it sends the next request. ${total}.`;
+export const tellAtOnce = (process: string, total: Words) =>
+  say`Asynchronous calls: ${process} sends each request without waiting for a reply. ${total}.`;
+export const tellNoRetry = (loss: Words, process: string) =>
+  say`${loss}. ${process} never retries, so it keeps waiting for a reply.`;
 export const deliversAgain = 'got no ack: delivers again';
 
 export const copyTitle = 'Recognising a copy';
@@ -150,11 +151,12 @@ export const idempotencyKey = 'Idempotency key';
 export const retry = 'Send again';
 export const retriesSafely = 'A payment without a reply is sent again, and its key keeps it from being booked twice.';
 export const keepsForServer = (broker: string, server: string) =>
-  `${broker} keeps each payment on disk, and delivers it again until ${server} acknowledges it.`;
+  say`${broker} keeps each payment on disk, and delivers it again until ${server} acknowledges it.`;
 export const waitsForBroker = (broker: string) =>
-  `While ${broker} is down it confirms no payment, so a client must retry until ${broker} is back.`;
-export const storesOnce = (broker: string) => `The copy has the same key, so ${broker} stores the payment only once.`;
+  say`While ${broker} is down it confirms no payment, so a client must retry until ${broker} is back.`;
+export const storesOnce = (broker: string) =>
+  say`The copy has the same key, so ${broker} stores the payment only once.`;
 export const mayLoseQueue = (broker: string) =>
-  `When ${broker} loses its disk, every confirmed payment that it has not delivered yet is lost.`;
+  say`When ${broker} loses its disk, every confirmed payment that it has not delivered yet is lost.`;
 
 // Why a setting has its effect.

@@ -1,4 +1,5 @@
 /** What state machine replication says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
+import { say, type Words } from '#say';
 import { listOf } from '../../core/base/words.ts';
 
 export const done = 'done';
@@ -40,19 +41,19 @@ export const replicasAgree = 'The same state';
 export const replicasDiffer = 'The replicas differ';
 export const appliedTwice = 'Applied twice';
 export const appliesAgain = (process: string, command: string, index: number) =>
-  `A request is repeated, and ${process} applies ${command} again at index ${index}. The client wanted it done only once.`;
+  say`A request is repeated, and ${process} applies ${command} again at index ${index}. The client wanted it done only once.`;
 export const appliesAnother = (process: string, command: string, index: number, other: string, theirs: string) =>
-  `${process} applies ${command} at index ${index}, where ${other} applied ${theirs}. The order is no longer the same.`;
+  say`${process} applies ${command} at index ${index}, where ${other} applied ${theirs}. The order is no longer the same.`;
 export const readsOwnClock = (process: string) =>
-  `${process} reads its own clock while it applies a command. The same log now gives a different state.`;
+  say`${process} reads its own clock while it applies a command. The same log now gives a different state.`;
 export const putsAtIndex = (process: string, command: string, index: number) =>
-  `${process}, the sequencer, puts ${command} at index ${index}. That is its place for every replica.`;
+  say`${process}, the sequencer, puts ${command} at index ${index}. That is its place for every replica.`;
 export const changesNothing = (process: string, command: string, index: number) =>
-  `${process} gets ${command} a second time. It has applied that request before, so at index ${index} it changes nothing.`;
+  say`${process} gets ${command} a second time. It has applied that request before, so at index ${index} it changes nothing.`;
 export const replays = (process: string, index: number) =>
-  `${process} restarts with an empty memory. It replays its log from index 1 to ${index}: that restores its state.`;
-export const allAgree = (state: string) =>
-  `The sequencer has put the commands in one order. Every running replica applies them in that order, so all have ${state}.`;
+  say`${process} restarts with an empty memory. It replays its log from index 1 to ${index}: that restores its state.`;
+export const allAgree = (state: Words) =>
+  say`The sequencer has put the commands in one order. Every running replica applies them in that order, so all have ${state}.`;
 
 export const differsFromItself = (process: string, count: number) =>
   `${process} has applied the same ${count} entries as itself before its restart, and has another state`;
@@ -65,21 +66,21 @@ export const takesEffectTwice = (process: string, command: string, index: number
 export const allInSameState = () => 'At the end all replicas are up and in the same state.';
 export const behindAtEnd = (names: string) => `Behind at the end: ${names}.`;
 export const fallsBehind = (process: string, count: number) =>
-  `${process} is ${count} entries behind. Its state is old but not wrong: the sequencer had the same state at that index.`;
+  say`${process} is ${count} entries behind. Its state is old but not wrong: the sequencer had the same state at that index.`;
 export const titleBehind = (process: string) => `${process} is behind`;
 export const sequencerIsDown = (process: string) =>
-  `${process}, the sequencer, is down. No new command gets an index, so the clients must wait.`;
+  say`${process}, the sequencer, is down. No new command gets an index, so the clients must wait.`;
 export const noSequencer = 'No sequencer';
 export const ignoresEntry = (process: string, index: number, missing: number) =>
-  `${process} gets entry ${index} but lacks entry ${missing}. It ignores the message: entries must be applied in order.`;
+  say`${process} gets entry ${index} but lacks entry ${missing}. It ignores the message: entries must be applied in order.`;
 export const titleGap = 'A gap in the log';
 export const isOutdated = (process: string, command: string, index: number) =>
-  `${process} skips ${command} at index ${index}: it is not newer than that client’s last command.`;
+  say`${process} skips ${command} at index ${index}: it is not newer than that client’s last command.`;
 
 export const lackEntries = (names: readonly string[], count: number) =>
-  `${listOf(names)} ${count === 1 ? 'lacks' : 'lack'} part of the log.`;
+  say`${listOf(names)} ${count === 1 ? 'lacks' : 'lack'} part of the log.`;
 export const haveWholeLog = (names: readonly string[], count: number) =>
-  `${listOf(names)} ${count === 1 ? 'has' : 'have'} applied the whole log.`;
+  say`${listOf(names)} ${count === 1 ? 'has' : 'have'} applied the whole log.`;
 export const entriesSpread = 'No running replica stays behind.';
 export const nothingIsOrdered = 'Without the sequencer, no new command gets an index.';
 export const sequencerRan = 'The sequencer was in service.';
@@ -87,22 +88,22 @@ export const endsDifferently = 'The replicas end in different states.';
 export const longestLag = 'The longest wait of a replica for an entry';
 export const longestStop = 'The longest time without a sequencer';
 export const needsSequencer = (process: string, sequencer: string) =>
-  `${process} waits for entries from ${sequencer}, the sequencer.`;
+  say`${process} waits for entries from ${sequencer}, the sequencer.`;
 export const entriesLost = 'A disk was lost, and no replica’s log has all the entries that were appended.';
 export const lostCount = 'The number of entries that the sequencer loses';
 export const reusesIndex = (process: string, command: string, index: number) =>
-  `${process}, the sequencer, puts ${command} at index ${index}. It has lost its old log and counts from 1 again.`;
+  say`${process}, the sequencer, puts ${command} at index ${index}. It has lost its old log and counts from 1 again.`;
 export const replayed = 'replayed from disk';
 export const beforeCrash = (time: string) => `before the crash: at ${time}`;
 export const otherTime = (stamp: string, stored: string) => `entry says ${stamp}, stores ${stored}`;
 export const replaysWithClock = (process: string) =>
-  `${process} restarts and replays its log, but stores the time that its clock shows now. The same log gives a different state.`;
+  say`${process} restarts and replays its log, but stores the time that its clock shows now. The same log gives a different state.`;
 
 export const titleTaking = 'Taking entries';
 export const asksTaking = (process: string) => `Does ${process} add these entries to its log?`;
 export const whyTaking = 'Every replica must apply the same entries in the same order, so none may be skipped.';
 export const skips = (process: string, command: string, index: number) =>
-  `${process} skips ${command} at index ${index}.`;
+  say`${process} skips ${command} at index ${index}.`;
 export const titleSkips = (process: string) => `${process} skips a command`;
 export const staysDifferent = (process: string, sequencer: string) =>
   `${process} has no entry left to fetch, and has another state than ${sequencer}.`;
@@ -115,19 +116,19 @@ export const applyInOrder = 'Apply in order';
 export const skipDuplicates = 'Skip duplicates';
 
 export const endsInSameState = (count: number) =>
-  `The log has ${count} ${count === 1 ? 'entry' : 'entries'}, and all replicas are up and in the same state.`;
+  say`The log has ${count} ${count === 1 ? 'entry' : 'entries'}, and all replicas are up and in the same state.`;
 export const sequencerNeedsDisk = (process: string) =>
-  `${process}, the sequencer, lost its disk, so it can give one index to two different commands.`;
+  say`${process}, the sequencer, lost its disk, so it can give one index to two different commands.`;
 export const fetchesMissed = (process: string, index: number) =>
-  `${process} has asked the sequencer for the entries that it missed. It applies them in order, up to index ${index}.`;
+  say`${process} has asked the sequencer for the entries that it missed. It applies them in order, up to index ${index}.`;
 export const titleCatchesUp = (process: string) => `${process} catches up`;
 export const cannotForward = (process: string, command: string, sequencer: string) =>
-  `${process} forwards ${command}, but cannot reach ${sequencer}. Only the sequencer can give a command its index.`;
+  say`${process} forwards ${command}, but cannot reach ${sequencer}. Only the sequencer can give a command its index.`;
 export const titleCannotForward = 'The sequencer is out of reach';
 export const waitsForNoReplica = (process: string) =>
-  `The sequencer orders commands alone, so the other replicas do not wait for ${process}.`;
+  say`The sequencer orders commands alone, so the other replicas do not wait for ${process}.`;
 export const fetchesLater = (process: string) =>
-  `${process} regularly asks the sequencer for entries that it lacks, and so catches up.`;
+  say`${process} regularly asks the sequencer for entries that it lacks, and so catches up.`;
 export const repeatIsHarmless =
   'A replica remembers each client’s last request, so a repeated command takes effect only once.';
 export const knowsIndex = 'Each entry has its index, so a replica ignores an entry that it already has.';

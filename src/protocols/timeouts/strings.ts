@@ -1,4 +1,5 @@
 /** What client and server say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
+import { say, type Words } from '#say';
 
 export const requestsWaiting = 'requests waiting';
 export const request = 'request';
@@ -32,19 +33,19 @@ export const titleTimeout = 'Timeout';
 export const titleExecuted = 'Executed';
 export const titleReply = 'A reply arrives';
 export const tellAlike = (clients: number, time: string) =>
-  `${clients} clients see the same thing: no reply for ${time}. None can tell why, or whether its request was executed.`;
+  say`${clients} clients see the same thing: no reply for ${time}. None can tell why, or whether its request was executed.`;
 export const endTimeouts = (late: number, all: number, executed: number) =>
-  `${late} of ${all} requests timed out, with ${executed} of them executed anyway.`;
+  say`${late} of ${all} requests timed out, with ${executed} of them executed anyway.`;
 export const tellRequest = (process: string, request: number, server: string) =>
-  `${process} sends request ${request} to ${server} and waits for the reply.`;
+  say`${process} sends request ${request} to ${server} and waits for the reply.`;
 export const tellFailure = (time: string, process: string, request: number) =>
-  `No reply for ${time}: ${process} reports that request ${request} failed. That is only a guess.`;
+  say`No reply for ${time}: ${process} reports that request ${request} failed. That is only a guess.`;
 export const tellUnknown = (time: string, process: string, request: number) =>
-  `No reply for ${time}: ${process} gives up. It cannot know whether request ${request} was executed.`;
+  say`No reply for ${time}: ${process} gives up. It cannot know whether request ${request} was executed.`;
 export const tellExecuted = (process: string, request: number, client: string) =>
-  `${process} executes request ${request} of ${client} and replies.`;
+  say`${process} executes request ${request} of ${client} and replies.`;
 export const tellTrust = (server: string, process: string) =>
-  `A reply from ${server} arrives, so ${process} trusts it again.`;
+  say`A reply from ${server} arrives, so ${process} trusts it again.`;
 
 export const failedButExecuted = (who: string, request: string) =>
   `${who} reports that its request ${request} failed, but the server has executed it.`;
@@ -63,22 +64,23 @@ export const replies = 'replies';
 export const lateReplies = 'replies that come too late';
 export const detectionTime = 'time until a crash is noticed';
 
-export const tellOddFailure = (cause: string) => `${cause} It reports a failure. That is only a guess.`;
-export const tellOddUnknown = (cause: string) =>
-  `${cause} It gives up without knowing whether the request was executed.`;
+export const tellOddFailure = (cause: Words) => say`${cause} It reports a failure. That is only a guess.`;
+export const tellOddUnknown = (cause: Words) =>
+  say`${cause} It gives up without knowing whether the request was executed.`;
 export const titleTwice = 'Executed twice';
 export const tellTwice = (process: string, client: string) =>
-  `${process} executes the same request of ${client} again: it does not check for copies.`;
+  say`${process} executes the same request of ${client} again: it does not check for copies.`;
 export const noRequest = 'No request has been made.';
-export const unanswered = (count: number, all: number) => `${count} of ${all} requests got no answer.`;
-export const moreUnanswered = (count: number) => `${count} more got no answer.`;
+export const unanswered = (count: number, all: number) => say`${count} of ${all} requests got no answer.`;
+export const moreUnanswered = (count: number) => say`${count} more got no answer.`;
 export const timeoutTellsNothing = 'A timeout does not tell what happened.';
 export const whyReplyLate = (request: number, client: string) =>
-  `${client} read the reply to request ${request} too late.`;
+  say`${client} read the reply to request ${request} too late.`;
 export const waitForOne = 'The wait for one reply';
 export const executionCount = 'The number of executions';
 export const falseFailureCount = 'The number of executed requests that are reported as failed';
-export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
+export const awaitsReply = (client: string, request: number) =>
+  say`${client} waits for the reply to request ${request}.`;
 export const hasNoTimeout = 'It has no timeout, and does not ask again.';
 export const tradeOff = (timeout: string, share: number, detection: string) =>
   `With a timeout of ${timeout}, ${share} % of the replies come too late, and a crash is noticed after about ${detection}. A longer timeout trades one for the other.`;
@@ -86,11 +88,11 @@ export const tellLate = (late: number, all: number, timeout: string) =>
   `${late} of ${all} replies took longer than the timeout of ${timeout}. To the client, a slow reply looks like a crash.`;
 export const noReply = 'no reply';
 export const endWaiting = (client: string) =>
-  `${client} gets no reply. Without a timeout it just keeps waiting, and suspects nothing.`;
+  say`${client} gets no reply. Without a timeout it just keeps waiting, and suspects nothing.`;
 export const tellFalseFailure = (time: string, process: string, request: number) =>
-  `No reply for ${time}, so ${process} reports a failure. That is wrong: request ${request} was executed.`;
+  say`No reply for ${time}, so ${process} reports a failure. That is wrong: request ${request} was executed.`;
 export const endFalseFailures = (wrong: number, all: number) =>
-  `${wrong} of the ${all} requests that were reported as failed took effect anyway.`;
+  say`${wrong} of the ${all} requests that were reported as failed took effect anyway.`;
 
 export const replyTitle = 'Matching a reply';
 export const asksReply = (client: string) => `${client} waits for a reply. May it return the result in this one?`;
@@ -106,8 +108,8 @@ export const reportFailure = 'Report “failed”';
 export const keepWaiting = 'Wait for ever';
 
 export const timeoutTooShort = (timeout: string, longest: string) =>
-  `A reply can take ${longest}, more than the timeout of ${timeout}, so a client can give up on a healthy server.`;
+  say`A reply can take ${longest}, more than the timeout of ${timeout}, so a client can give up on a healthy server.`;
 export const stillInTime = (timeout: string) =>
-  `The reply still arrives within the timeout of ${timeout}, so the client only waits longer.`;
+  say`The reply still arrives within the timeout of ${timeout}, so the client only waits longer.`;
 
 // Why a setting has its effect.

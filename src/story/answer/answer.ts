@@ -1,13 +1,14 @@
 /** The answer to an edit: what it changed, and how the run now ends (docs/effects.md). */
 
+import { replaced } from '#say';
 import * as strings from '#strings/answer.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { firstSentences } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { disturbances, originOf } from '../origin.ts';
 import { findOutcome, type Outcome } from '../outcome/outcome.ts';
+import { findAssumptionNotes } from '../outcome/unmet-assumptions.ts';
 import { addedFaults, differsFromGallery, drivenLike, ownDisturbances } from './edits.ts';
 import { type Effect, effectBeside, effectOfFaults } from './effect.ts';
 
@@ -23,7 +24,8 @@ export interface Answer {
 export function* answerOf(run: Simulation, before?: Scenario): Pieces<Answer> {
   const outcome = present(yield* findOutcome(run), 'outcome');
   const effect = yield* before ? effectOfEdit(run, before) : effectOfOwnLines(run);
-  return { effect, outcome: { result: outcome.result, doubt: outcome.doubt, text: restOf(outcome, effect) } };
+  const text = yield* restOf(run, outcome, effect);
+  return { effect, outcome: { result: outcome.result, doubt: outcome.doubt, text } };
 }
 
 /** An edit on the page may also have made the run longer. */
@@ -48,15 +50,9 @@ function* effectOfOwnLines(run: Simulation): Pieces<Effect | undefined> {
   return faults.length > 0 ? yield* effectOfFaults(run, faults) : undefined;
 }
 
-function restOf({ brief, risk }: Outcome, effect: Effect | undefined): string {
-  const assumption = firstSentences(effect?.cause ?? '', 1);
-  // Where something else is to blame, a risky setting would be a false lead.
-  const rest = assumption
-    ? brief
-        .replace(assumption, '')
-        .replace(risk?.text ?? '', '')
-        .replace(/ {2,}/, ' ')
-        .trim() || brief
-    : brief;
-  return effect?.wasLucky ? rest.replace(strings.wasLucky, strings.isStillLucky) : rest;
+function* restOf(run: Simulation, { brief, risk }: Outcome, effect: Effect | undefined): Pieces<string> {
+  const [note = ''] = (yield* findAssumptionNotes(run)).values();
+  // The cause has the note. Where something else is to blame, a risky setting would be a false lead.
+  const rest = (effect?.cause && replaced(replaced(brief, note), risk?.text ?? '')) || brief;
+  return String(effect?.wasLucky ? replaced(rest, strings.wasLucky, strings.isStillLucky) : rest);
 }

@@ -40,7 +40,7 @@ function* ruleOrSetting(run: Simulation): Pieces<string> {
   // A risk that the default settings lack comes from a setting.
   const usual = yield* runWith(run, { options: {} });
   const isOfSetting = usual !== undefined && toldOutcome(usual)?.risk === undefined;
-  return isOfSetting && !(yield* isBetter(usual, run)) ? '' : risk.text;
+  return isOfSetting && !(yield* isBetter(usual, run)) ? '' : String(risk.text);
 }
 
 /** Flaws can cover for each other. If the run is better only without all of them, the first one is named. */

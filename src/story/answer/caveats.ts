@@ -1,5 +1,6 @@
 /** Sentences that keep an edit from getting the blame for old damage, or the credit for a hidden flaw. */
 
+import type { Words } from '#say';
 import * as answer from '#strings/answer.ts';
 import * as strings from '#strings/effects.ts';
 import { firstSentences } from '../../core/base/words.ts';
@@ -9,7 +10,7 @@ import { isWorse } from '../effects/difference.ts';
 import { harmfulFlaws } from '../outcome/doubt.ts';
 import { endsAlike, tellCaveat } from './tell-result.ts';
 
-export function caveatOf(comparison: Comparison, isFault: boolean, hasReason: boolean): string {
+export function caveatOf(comparison: Comparison, isFault: boolean, hasReason: boolean): Words {
   const { difference, now, other, avoided } = comparison;
   // The verdict says that the outcome is the same.
   if (difference === 'same' && !isBroken(now) && endsAlike(comparison)) return '';

@@ -26,5 +26,10 @@ export function* withPath(run: Simulation, effect: Effect): Pieces<EffectPath> {
   const evidence = (comparison.finding ?? (isChance ? undefined : change))?.evidence;
   const { path, steps } = yield* pathBetween(run, other, faults, evidence);
   const text = faults.length > 0 && (tellOtherLine(run, other, faults) ?? tellOtherMessage(run, other, faults));
-  return { ...effect, path, steps: text ? [...steps, { text }] : steps, result: shortened(tellResult(comparison)) };
+  return {
+    ...effect,
+    path,
+    steps: text ? [...steps, { text }] : steps,
+    result: shortened(String(tellResult(comparison))),
+  };
 }

@@ -1,5 +1,6 @@
 /** What an edit did, found by comparing just two runs: a verdict with its reason (docs/effects.md). */
 
+import type { Words } from '#say';
 import * as strings from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
@@ -47,7 +48,8 @@ export function effectOfFaults(run: Simulation, faults: readonly number[]): Piec
 export function* effectBeside(run: Simulation, scenario: Scenario, faults: readonly number[] = []): Pieces<Effect> {
   const before = yield* otherRun(run, scenario);
   const blame = yield* brokenAssumption(run);
-  const plain = (difference: Difference, text: string): Effect => {
+  const plain = (difference: Difference, words: Words): Effect => {
+    const text = String(words);
     return { faults, before: scenario, rows: [], ...blame, difference, verdict: DIFFERENCE_WORDS[difference], text };
   };
   if (before === undefined) return plain('unknown', strings.notComputed);
@@ -72,8 +74,8 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   }
   const text = isSetup ? yield* tellEdit(comparison, faults, rows) : caveatOfOrders(comparison);
   // The page can name only the processes that the run still has.
-  const named = (words: string) =>
-    before.trace.lanes.length > run.trace.lanes.length ? withNames(before, words) : words;
+  const named = (words: Words) =>
+    before.trace.lanes.length > run.trace.lanes.length ? withNames(before, words) : String(words);
   return {
     faults,
     before: scenario,

@@ -26,7 +26,7 @@ function labelOf(run: Simulation, index: number): string {
     event: ['crash', 'pause', 'restart'].includes(fault.kind) ? event + 1 : event,
     events: [],
   });
-  return strings.faultAt(title, timeText(event > 0 ? run.trace.at(event) : fault.at));
+  return strings.faultAt(String(title), timeText(event > 0 ? run.trace.at(event) : fault.at));
 }
 
 /** The first staged line that acts in only one of the two runs, or on other processes. */

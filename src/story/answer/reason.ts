@@ -1,7 +1,7 @@
 /** The one reason that follows a verdict. */
 
+import { alreadySays, replaced, type Words } from '#say';
 import * as strings from '#strings/effects.ts';
-import { atTime } from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { firstSentences, joined, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
@@ -20,7 +20,7 @@ import { lastDoneAt } from '../outcome/account.ts';
 import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { tellHindrance } from '../outcome/tell-account.ts';
-import { firstBroken } from '../standing.ts';
+import { dated, firstBroken } from '../standing.ts';
 import { whyOf } from '../why/why.ts';
 import { addedFaults } from './edits.ts';
 import { reasonFor, tellNoArrival } from './no-effect.ts';
@@ -29,11 +29,7 @@ import { endsAlike } from './tell-result.ts';
 import { whyUnused } from './unused-setting.ts';
 
 /** For an edit after which every process does the same. */
-export function* whyNothing(
-  run: Simulation,
-  before: Simulation,
-  faults: readonly number[],
-): Pieces<string | undefined> {
+export function* whyNothing(run: Simulation, before: Simulation, faults: readonly number[]): Pieces<Words | undefined> {
   const [index, second] = faults;
   const fault = run.scenario.faults[index ?? -1];
   if (index === undefined || fault === undefined) {
@@ -59,8 +55,8 @@ export function whyThisVerdict(
   comparison: Comparison,
   faults: readonly number[],
   isWorseAtAll: boolean,
-  outcome: string,
-): string | undefined {
+  outcome: Words,
+): Words | undefined {
   const { difference, now, other } = comparison;
   const why = (isTolerated: boolean) => whyOf(now.run, other.run, faults, isTolerated, isWorseAtAll)?.text;
   if (difference === 'better') return undefined;
@@ -84,31 +80,31 @@ export function breaksBefore({ now: { run }, difference }: Comparison, faults: r
 function tellNewFailure(
   { now, other, finding }: Comparison,
   faults: readonly number[],
-  outcome: string,
-): string | undefined {
+  outcome: Words,
+): Words | undefined {
   const fault = now.run.scenario.faults[faults[0] ?? -1];
   const client = finding?.undone?.process ?? '';
   if (fault?.kind === 'crash' && fault.process === client && now.run.scenario.clients.includes(client))
     return strings.clientIsDown(client);
   const cause = finding?.undone && newCauseOf(now.run, other.run, finding.undone, startOf(now.run, faults));
   const isOnlyName = withoutStop(withNames(now.run, cause ?? '')) === nameOfFaults(now.run, faults);
-  return cause && !isOnlyName && !outcome.includes(cause.replace(/^[^:]*\d[^:]*: /, '')) ? cause : undefined;
+  return cause && !isOnlyName && !alreadySays(outcome, cause) ? cause : undefined;
 }
 
 /** What holds the job up at its end, unless that is so without the edit too. Then it is what was in its way at first. */
-function newCauseOf(run: Simulation, before: Simulation, job: Job, start: TrueTime): string {
+function newCauseOf(run: Simulation, before: Simulation, job: Job, start: TrueTime): Words {
   const { process, from, until = run.reached } = job;
   const cause = causeOf(run, job);
   const usual = tellHindrance(before, process, until === run.reached ? until : Math.max(from, until - 1));
-  if (usual === '' || !cause.endsWith(usual)) return cause;
+  if (usual === '' || !alreadySays(cause, usual)) return cause;
   const at = Math.max(from, start);
   const obstaclesIn = (one: Simulation) => tellObstacles(passingWorld(one, at), process, one.scenario.processes);
-  const added = obstaclesIn(run).replace(obstaclesIn(before), '').trim();
-  return added && atTime(timeText(at), added);
+  const added = replaced(obstaclesIn(run), obstaclesIn(before));
+  return added && dated(added, at);
 }
 
 /** The planned work, without what is ongoing, such as having a leader. */
-function tellEarlierWork({ now, other }: Comparison, faults: readonly number[]): string | undefined {
+function tellEarlierWork({ now, other }: Comparison, faults: readonly number[]): Words | undefined {
   const entries = now.entries.filter(({ work }) => !work.isOngoing && work.id !== PROBE);
   const start = startOf(now.run, faults);
   const at = lastDoneAt({ ...now, entries });
@@ -125,21 +121,21 @@ function tellEarlierWork({ now, other }: Comparison, faults: readonly number[]):
 }
 
 /** All that is sent from `start` on is routine. */
-function tellEarlierMessages(run: Simulation, start: TrueTime): string | undefined {
+function tellEarlierMessages(run: Simulation, start: TrueTime): Words | undefined {
   const last = eventsOfKind(run.trace, 'send').findLast((id) => !isRoutine(run, id));
   const at = last === undefined ? start : run.trace.at(last);
   return at < start ? strings.messagesAreSentEarlier(timeText(at)) : undefined;
 }
 
 /** For a system with clients, none of which asks for anything while the edit acts. */
-export function tellUntested(run: Simulation, faults: readonly number[]): string | undefined {
+export function tellUntested(run: Simulation, faults: readonly number[]): Words | undefined {
   const start = startOf(run, faults);
   const isTested = operationJobs(run).some(({ until = Infinity }) => until >= start);
   return run.scenario.clients.length > 0 && !isTested ? strings.noRequestTests : undefined;
 }
 
 /** For an edit after which work gets done that did not before: what held that work up. */
-export function tellFormerFailure({ difference, now, other, avoided }: Comparison): string | undefined {
+export function tellFormerFailure({ difference, now, other, avoided }: Comparison): Words | undefined {
   const cause = difference === 'better' && !avoided && causeOf(other.run, firstUndone(gainedIn(now, other)));
   return cause ? strings.beforeTheEdit(cause) : undefined;
 }

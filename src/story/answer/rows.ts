@@ -1,5 +1,6 @@
 /** The few things that differ most between two runs, each as before and now. */
 
+import { alreadySays, areSameWords, type Words } from '#say';
 import * as strings from '#strings/answer.ts';
 import { abridged, asSentence, firstSentences, joined, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
@@ -18,15 +19,16 @@ const MAX_ROWS = 2;
 const FEW_OPERATIONS = 8;
 
 /** A sentence that the `outcome` has is left out of its row. */
-export function rowsOf(comparison: Comparison, faults: readonly number[], outcome: string): readonly Row[] {
-  const major = [...claimRows(comparison), ...goalRows(comparison), ...workRows(comparison)];
+export function rowsOf(comparison: Comparison, faults: readonly number[], outcome: Words): readonly Row[] {
+  const work = workRows(comparison, outcome);
+  const major = [...claimRows(comparison), ...goalRows(comparison), ...work];
   // A wait before the next fault is surely not that fault's.
   const early = changedWaits(comparison.now, comparison.other, nextFault(comparison.now.run, faults));
   const minor = shownChanges(comparison, major.length > 0, faults.length > 0).map(
     (change) => (early.find(({ name, kind }) => name === change.name && kind === change.kind) ?? change).row,
   );
   const rows = [...major, ...minor].filter(({ before, now }) => before !== now && now !== strings.notJudged);
-  const told = rows.filter(({ name, now }) => name === '' && outcome.includes(now));
+  const told = rows.filter((row) => work.some((one) => one === row && one.isTold));
   const before = withoutStop(joined(told.map((row) => asSentence(row.before))));
   const rest = rows.filter((row) => !told.includes(row));
   return [...(told.length > 0 ? [{ name: '', before, now: '' }] : []), ...rest].slice(0, MAX_ROWS);
@@ -68,14 +70,15 @@ function goalRows({ gainsGoal }: Comparison): readonly Row[] {
 }
 
 /** Work counts only if one run does less of it for good. Its sentence also differs by where a run happens to end. */
-function workRows({ now, other }: Comparison): readonly Row[] {
+function workRows({ now, other }: Comparison, outcome: Words): readonly (Row & { readonly isTold: boolean })[] {
   const differing = [...lessDoneIn(now, other), ...gainedIn(now, other)].map(({ work }) => work.id);
-  const tell = (entry: Entry, sentences: number) => withoutStop(firstSentences(tellEntries([entry]), sentences));
+  const tell = (entry: Entry, sentences: number) => firstSentences(tellEntries([entry]), sentences);
   return now.entries.flatMap((entry) => {
     const peer = peerOf(entry, other);
     if (!peer || !differing.includes(entry.work.id)) return [];
-    const sentences = tell(peer, 1) === tell(entry, 1) ? 2 : 1;
-    return [{ name: '', before: tell(peer, sentences), now: tell(entry, sentences) }];
+    const sentences = areSameWords(tell(peer, 1), tell(entry, 1)) ? 2 : 1;
+    const cell = (one: Entry) => withoutStop(String(tell(one, sentences)));
+    return [{ name: '', before: cell(peer), now: cell(entry), isTold: alreadySays(outcome, tell(entry, sentences)) }];
   });
 }
 

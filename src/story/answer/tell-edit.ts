@@ -1,5 +1,6 @@
 /** The reason beside an edit's verdict. What happened is in the history (docs/dev/moments.md). */
 
+import type { Words } from '#say';
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
@@ -14,7 +15,7 @@ import { breaksBefore, tellFormerFailure, tellUntested, whyThisVerdict } from '.
 import { verdictOf } from './verdict.ts';
 
 /** One reason, and what keeps it from misleading. */
-export function* tellEdit(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<string> {
+export function* tellEdit(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Words> {
   const { now, other, finding } = comparison;
   if (breaksBefore(comparison, faults)) return strings.breaksEarlier;
   const isFault = faults.length > 0;
@@ -24,11 +25,7 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   return shortened(joined([reason, otherLine, caveatOf(comparison, isFault, reason !== undefined)]));
 }
 
-function* reasonOf(
-  comparison: Comparison,
-  faults: readonly number[],
-  rows: readonly Row[],
-): Pieces<string | undefined> {
+function* reasonOf(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Words | undefined> {
   const { difference, now, other, changes } = comparison;
   const outcome = (yield* findOutcome(now.run))?.brief ?? '';
   // A result that is no number, such as who leads, counts by being different.

@@ -1,5 +1,6 @@
 /** What a comparison has found, in sentences that need no path. */
 
+import { alreadySays, type Words } from '#say';
 import * as strings from '#strings/answer.ts';
 import { harmAnyway, withoutIt } from '#strings/effects.ts';
 import { firstSentences, joined } from '../../core/base/words.ts';
@@ -8,15 +9,15 @@ import type { Account } from '../outcome/account.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import { firstBroken } from '../standing.ts';
 
-export function tellResult(comparison: Comparison): string {
+export function tellResult(comparison: Comparison): Words {
   const { difference, finding, now } = comparison;
   if (difference === 'none') return strings.allActAlike;
   const caveat = tellCaveat(comparison);
-  return joined([finding?.result, !finding?.result.includes(caveat) && caveat]) || tellEntries(now.entries);
+  return joined([finding?.result, !alreadySays(finding?.result ?? '', caveat) && caveat]) || tellEntries(now.entries);
 }
 
 /** Keeps a hidden flaw from looking like a cure, and old damage from looking new. */
-export function tellCaveat({ difference, now, other, finding, avoided }: Comparison): string {
+export function tellCaveat({ difference, now, other, finding, avoided }: Comparison): Words {
   if (avoided?.kind === 'broken' && !isBroken(now))
     return keepsFlaws(now.run, other.run) && !isUnjudged(now, other) ? strings.hidesFlaw : '';
   if (avoided?.kind === 'harm') return withoutIt(firstSentences(avoided.result, 2));
@@ -31,10 +32,8 @@ export function tellCaveat({ difference, now, other, finding, avoided }: Compari
 }
 
 function tellDamage({ told, entries }: Account): string {
-  return joined([
-    told?.result === 'allowed' && told.text,
-    tellEntries(entries.filter(({ status }) => status === 'short')),
-  ]);
+  const short = entries.filter(({ status }) => status === 'short');
+  return String(joined([told?.result === 'allowed' && told.text, tellEntries(short)]));
 }
 
 /** Whether both runs have the same damage, in the same words. */

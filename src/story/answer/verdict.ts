@@ -1,5 +1,6 @@
 /** How an edit changes a run, in a word or two. */
 
+import { areSameWords } from '#say';
 import * as labels from '#strings/effect-labels.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { isWordedSheet } from '../../core/sim/strokes/stroke-lines.ts';
@@ -51,5 +52,5 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
 /** Whether the run needed the same luck before, so that its luck has nothing to do with the edit. */
 export function wasLucky({ now, other }: Comparison): boolean {
   const [risk, former] = [now, other].map(({ run, told }) => riskOf(run, told)?.text);
-  return risk !== undefined && risk === former && !goesWrong(other);
+  return risk !== undefined && areSameWords(risk, former) && !goesWrong(other);
 }

@@ -1,5 +1,6 @@
 /** Judges how a run differs, for its users, from the run without some change, and finds where that shows. */
 
+import { alreadySays, areSameWords, type Words } from '#say';
 import * as strings from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
@@ -45,7 +46,7 @@ export interface Comparison {
 
 export interface Finding {
   readonly kind: Difference;
-  readonly result: string;
+  readonly result: Words;
   readonly summary?: EffectSummary | undefined;
   readonly evidence?: Evidence | undefined;
   /** The first job that only this run fails to do. */
@@ -142,10 +143,10 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
   }
   if (told?.result !== 'allowed' || other.told?.result === 'allowed' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
-  const summary = { topic: 'outcome', brief: shortened(told.text), size: 0 };
+  const summary = { topic: 'outcome', brief: shortened(String(told.text)), size: 0 };
   return {
     kind: 'harm',
-    result: joined([told.text, !told.text.includes(amount) && amount]),
+    result: joined([told.text, !alreadySays(told.text, amount) && amount]),
     summary,
     evidence: { run, events: [] },
   };
@@ -171,7 +172,7 @@ function ofUndone(now: Account, other: Account): Finding | undefined {
     (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' &&
     gainedIn(now, other).length === 0 &&
     eventsOfKind(run.trace, 'lost').length > eventsOfKind(other.run.trace, 'lost').length &&
-    causeOf(run, firstUndone(short(now))) !== causeOf(other.run, firstUndone(short(other)));
+    !areSameWords(causeOf(run, firstUndone(short(now))), causeOf(other.run, firstUndone(short(other))));
   const less = lessDoneIn(now, other);
   const entries = less.length === 0 && takesOver() ? short(now) : less;
   if (entries.length === 0) return undefined;
@@ -186,8 +187,8 @@ function ofUndone(now: Account, other: Account): Finding | undefined {
     undone: job,
     summary: {
       topic: entries.map(({ work }) => work.id).join(),
-      brief: entries[0]?.work.id === PROBE ? strings.outOfService : amount,
-      safe: entries.length === 1 && !isBroken(now) && told?.result === 'fine' ? told.safe : undefined,
+      brief: entries[0]?.work.id === PROBE ? strings.outOfService : String(amount),
+      safe: entries.length === 1 && !isBroken(now) && told?.result === 'fine' ? told.safe?.toString() : undefined,
       size: more('refused', 'waiting', 'abandoned'),
     },
   };
@@ -225,7 +226,7 @@ function ofGain(now: Account, other: Account, avoided: Finding | undefined): Fin
   return {
     kind: 'better',
     result: joined([done, peers.some(hasLateJob) && tellLater(now, peers), strings.withoutIt(tellEntries(entries))]),
-    summary: { topic: 'damage', brief: (now.status === 'done' && done) || strings.lessUndone, size: 0 },
+    summary: { topic: 'damage', brief: (now.status === 'done' && String(done)) || strings.lessUndone, size: 0 },
     evidence: endOfJob(now.run, newFailures(entries, now)[0]?.[1]),
   };
 }
@@ -237,12 +238,13 @@ export function isUnjudged(now: Account, other: Account): boolean {
   const isUpheld = run.verdicts.some(({ claim, holds }) => claim === broken?.claim && holds === true);
   if (broken === undefined) return false;
   return (
-    (told?.result === 'allowed' && (!isUpheld || told.risk !== undefined || told.text === other.told?.text)) ||
+    (told?.result === 'allowed' &&
+      (!isUpheld || told.risk !== undefined || areSameWords(told.text, other.told?.text))) ||
     (broken.type !== 'safety' && status === 'short')
   );
 }
 
-export function tellAvoided({ kind, result }: Finding): string {
+export function tellAvoided({ kind, result }: Finding): Words {
   return kind === 'broken' ? strings.savesClaim(result) : strings.withoutIt(result);
 }
 

@@ -1,5 +1,6 @@
 /** The work that one run gets done, or fails at, and the other does not. */
 
+import { areSameWords } from '#say';
 import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
@@ -16,7 +17,7 @@ export function gainedIn(now: Account, other: Account): readonly Entry[] {
     const hasMoreDone = countIn(peer, ['done']) > countIn(one, ['done']);
     if (one.work.id === PROBE) return canAsk;
     // The runs may differ only after their end.
-    if (peer !== undefined && tellEntries([peer]) === tellEntries([one])) return false;
+    if (peer !== undefined && areSameWords(tellEntries([peer]), tellEntries([one]))) return false;
     return one.work.isOngoing ? peer?.status !== 'short' : hasMoreDone;
   });
 }

@@ -43,7 +43,7 @@ function ownName(run: Simulation, fault: Fault): string | undefined {
   if (fault.kind === 'trigger') return strings.firesEarly(timerWords(run, fault.timer), fault.process);
   const send = 'message' in fault && !hitsMany(fault) ? findSend(run.trace, fault.message) : undefined;
   if (send === undefined) return undefined;
-  const message = messageOf(run, send);
+  const message = String(messageOf(run, send));
   if (fault.kind === 'delay') return strings.isLate(message, lengthText(fault.by));
   return fault.kind === 'duplicate' ? strings.isDuplicated(message) : strings.isDropped(message);
 }

@@ -33,7 +33,7 @@ export function tooCostly(): Trial {
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
   const comparison = yield* compareRuns(run, without);
   const { difference, finding } = comparison;
-  const text = joined([tellResult(comparison), causeOf(run, finding?.undone)]);
+  const text = String(joined([tellResult(comparison), causeOf(run, finding?.undone)]));
   const trial = {
     difference,
     text,

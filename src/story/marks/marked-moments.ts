@@ -7,7 +7,7 @@ import { isDiagramMark } from '../../core/model/mark.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { momentOfInstant, routineMoment } from '../moments/moment.ts';
-import type { Moment } from '../moments/moment-type.ts';
+import { type Moment, worded } from '../moments/moment-type.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { type PlacedMark, placedMarks } from './placed-marks.ts';
 
@@ -52,7 +52,14 @@ function stopsOf(run: Simulation): readonly PlacedMark[] {
 
 function addedMoment(run: Simulation, { at, event }: PlacedMark): Moment {
   if (event === undefined)
-    return { at, event, process: undefined, text: run.protocol.summary, title: strings.startTitle, weight: 'turn' };
+    return {
+      at,
+      event,
+      process: undefined,
+      ...worded(run.protocol.summary),
+      title: strings.startTitle,
+      weight: 'turn',
+    };
   return { ...routineMoment(run, event), focus: { chain: 1 } };
 }
 

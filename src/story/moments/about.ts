@@ -3,12 +3,13 @@
  * never by the words of a sentence, so another wording or language has the same picture.
  */
 
+import { memoize } from '../../core/base/memoize.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type BearingFault, bearingFaults } from './bearing-faults.ts';
 import { type FocusMessage, focusOf } from './focus.ts';
+import { processesIn, valuesIn } from './labels.ts';
 import type { Moment } from './moment-type.ts';
-import { processesIn, valuesIn } from './sentence-data.ts';
 
 export interface About {
   /** Those whose ids were put into the sentence, in its order. */
@@ -24,25 +25,24 @@ export interface About {
 
 const NOTHING: About = { processes: [], messages: [], values: [], wrongValues: [], faults: [] };
 
-const cache = new WeakMap<Moment, About>();
+type Run = Pick<Simulation, 'protocol' | 'scenario' | 'trace'>;
 
-export function aboutOf(run: Pick<Simulation, 'protocol' | 'scenario' | 'trace'>, moment: Moment | undefined): About {
-  if (moment === undefined) return NOTHING;
-  const known = cache.get(moment);
-  if (known !== undefined) return known;
-  const { text, whole = text } = moment;
-  const processes = processesIn(run, whole);
+export function aboutOf(run: Run, moment: Moment | undefined): About {
+  return moment === undefined ? NOTHING : subjectsOf(moment, run);
+}
+
+const subjectsOf = memoize((moment: Moment, run: Run): About => {
+  const { data, phrases } = moment.said;
+  const processes = processesIn(run, data);
   const messages = focusOf(run, moment).messages.filter(({ weight }) => weight !== 'sibling');
-  const about = {
+  return {
     processes,
     messages,
-    values: valuesIn(run, whole),
-    wrongValues: valuesIn(run, moment.phrases?.fault ?? ''),
+    values: valuesIn(run, data),
+    wrongValues: valuesIn(run, phrases.fault?.data ?? []),
     faults: bearingFaults(run, moment, [...processes, ...messages.flatMap(({ from, to }) => [from, to])]),
   };
-  cache.set(moment, about);
-  return about;
-}
+});
 
 /** A wrong value beside a right one of its kind is stale, as `x=1` is beside `x=2`. It is told by the write that it misses. */
 export function withoutStaleValues({ values, wrongValues }: About): readonly string[] {

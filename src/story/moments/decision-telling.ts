@@ -1,5 +1,6 @@
 /** The decisions behind a moment, and the sentence for one that a changed rule has turned. */
 
+import { fromTrace, type Words } from '#say';
 import * as strings from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -22,7 +23,6 @@ import { fittingAt } from './fit.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
 import { worldOfEvent } from './overtaken.ts';
-import { withPhrases } from './phrases.ts';
 
 export function occasionAt(run: Simulation, id: EventId): Occasion {
   const event = run.trace.seen(id);
@@ -69,7 +69,7 @@ export function keyDecision(run: Simulation, { event, rule }: Pick<Moment, 'even
 export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefined {
   const { protocol } = run;
   const { event } = at;
-  if (!hasDeparted(run)) return withPhrases(protocol.tell?.(at));
+  if (!hasDeparted(run)) return protocol.tell?.(at);
   const asked: (Decision<unknown, unknown> | undefined)[] = [];
   const noted = <One extends (typeof asked)[number]>(decision: One) => {
     asked.push(decision);
@@ -82,7 +82,7 @@ export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefin
       decided: (rule, earlier) => noted(at.decided(rule, earlier)),
       departed: (rule, process) => noted(at.departed(rule, process)),
     });
-    return withPhrases(offered);
+    return offered;
   };
   const restsOn = ({ rule, despite = [] }: Telling) => {
     const turned = [...decisionsAt(run, event.id), ...asked].flatMap((one) => (one?.departs ? one.rule.id : []));
@@ -99,7 +99,7 @@ export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: W
   if (said === undefined) return undefined;
   // A protocol's own titles may assume the original rule, so the title is the first clause.
   const title = said.split(/[:;.] |, (?=[a-z]+ )| \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
-  return { text: asSentence(said), title, weight: weight === 'harm' ? 'key' : weight, focus: { chain: 1 } };
+  return { text: fromTrace(asSentence(said)), title, weight: weight === 'harm' ? 'key' : weight, focus: { chain: 1 } };
 }
 
 /** Adds where the original rule would decide otherwise. Such a step is told even if the protocol takes it for routine. */
@@ -121,7 +121,7 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
   const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
   const isAbout = differencesAt(run, id).some(({ rule }) => rule.id === told?.rule?.definition.id);
   const note = told && !isAbout ? strings.alsoInStep(difference) : difference;
-  return { ...said, ...fittingAt(run, event.at, [said, note], [said.plain ?? said, note]) };
+  return { ...said, text: fittingAt(run, event.at, [said.text, note], [said.plain ?? said.text, note]) };
 }
 
 /** The picture shows the messages, so they are told only where the process records no step. */
@@ -161,7 +161,7 @@ export function evidenceAmong(run: Simulation, moments: readonly Moment[]): read
 }
 
 /** undefined if the original rules decide the same in this step. */
-export function tellDifference(run: Simulation, event: EventId): string | undefined {
+export function tellDifference(run: Simulation, event: EventId): Words | undefined {
   const [first, ...others] = differencesAt(run, event);
   const second = others.find(({ rule }) => rule !== first?.rule);
   const uses = first ? decisionsAt(run, event).filter(({ rule }) => rule === first.rule).length : 0;
@@ -170,7 +170,7 @@ export function tellDifference(run: Simulation, event: EventId): string | undefi
   );
 }
 
-function differenceText(decision: Decision): string {
+function differenceText(decision: Decision): Words {
   const { rule, result } = decision;
   if (rule.is === 'true') return strings.isLeftOut(rule.says);
   const reason = rule.gives === 'condition' && reasonOf({ ...decision, expression: versionOf(rule).expression });

@@ -1,5 +1,6 @@
 /** Sentences and titles for the events that a protocol does not tell itself, as with code of one's own. */
 
+import { fromTrace, type Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import * as scene from '#strings/scene.ts';
 import { asSentence } from '../../core/base/words.ts';
@@ -40,7 +41,7 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
         return undefined;
 
       return {
-        ...tellHandler(simulation, event, asSentence(sentence)),
+        ...tellHandler(simulation, event, fromTrace(asSentence(sentence))),
         weight: event.at === 0 ? 'detail' : takesLead(protocol, event) ? 'key' : 'turn',
       };
     }
@@ -74,7 +75,7 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
       if (!isMove || (event.kind === 'receive' && event.from === process)) return undefined;
       const cause = causeText(simulation, event.id, process);
       return {
-        ...fittingAt(simulation, event.at, [cause, ...stepTexts(simulation, event)], [cause]),
+        text: fittingAt(simulation, event.at, [cause, ...stepTexts(simulation, event)], [cause]),
         weight: 'detail',
       };
     }
@@ -92,7 +93,7 @@ function isFirst(trace: Trace, { id: event, kind }: TraceEvent, matches: (id: nu
 }
 
 /** What the process does on a message or a timeout. Any other step says more than a change of role. */
-export function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEvent): readonly string[] {
+export function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEvent): readonly Words[] {
   const later = Array.from({ length: trace.countAt(at) - id - 1 }, (_, place) => id + 1 + place);
   const steps = later.filter(
     (one) => trace.kind(one) === 'step' && handlerOf(trace, one) === id && !isTransportStep(trace, one),
@@ -100,7 +101,7 @@ export function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEven
   const others = steps.filter((one) => trace.word(one) !== 'role');
   return (others.length > 0 ? others : steps)
     .slice(0, MAX_STEPS)
-    .map((one) => asSentence(protocol.sentence(trace.seen(one)) ?? ''));
+    .map((one) => fromTrace(asSentence(protocol.sentence(trace.seen(one)) ?? '')));
 }
 
 export function takesLead({ roles }: Simulation['protocol'], event: TraceEvent): boolean {
@@ -111,13 +112,13 @@ export function takesLead({ roles }: Simulation['protocol'], event: TraceEvent):
   );
 }
 
-function requestText(trace: Trace, operation: number): string {
+function requestText(trace: Trace, operation: number): Words {
   const asked = trace.asked(operation);
   const request = operationText(asked);
   return asked.via ? strings.asksServer(asked.client, request, asked.via) : strings.asks(asked.client, request);
 }
 
-function answerText(trace: Trace, operation: number): string {
+function answerText(trace: Trace, operation: number): Words {
   const asked = trace.asked(operation);
   const answer = trace.answered(operation);
   const request = operationText(asked);
@@ -127,7 +128,7 @@ function answerText(trace: Trace, operation: number): string {
   return strings.getsAnswer(asked.client, request, answer.result === null ? scene.nothing : resultText(answer.result));
 }
 
-export function defaultTitle(simulation: Simulation, event: TraceEvent): string {
+export function defaultTitle(simulation: Simulation, event: TraceEvent): Words {
   const { trace } = simulation;
   const { process = '' } = event;
   const occurrence = faultOccurrencesAt(simulation, event.at).find(({ events }) => events.includes(event.id));

@@ -1,8 +1,9 @@
 /** Tells an instant that has faults: all of them, and the most important other event. */
+import { distinct, type Words, withPhrases } from '#say';
 import { reconnected } from '#strings/moments.ts';
 import * as strings from '#strings/world.ts';
 import { present } from '../../core/base/assert.ts';
-import { joined } from '../../core/base/words.ts';
+import { joined, withoutStop } from '../../core/base/words.ts';
 import type { Fault } from '../../core/model/scenario.ts';
 import { findSend } from '../../core/model/trace/find-send.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
@@ -12,7 +13,7 @@ import { withNames } from '../names.ts';
 import { isAction, originOf } from '../origin.ts';
 import { type FaultOccurrence, groupOf } from './fault-occurrences.ts';
 import { fittingAt } from './fit.ts';
-import type { Moment } from './moment-type.ts';
+import { type Moment, worded } from './moment-type.ts';
 import { cutKey, tellFault } from './tell-fault.ts';
 
 type MomentOf = (event: EventId) => Moment | undefined;
@@ -44,20 +45,22 @@ export function faultMoment(
   const group = more > 0 ? (isOneKind ? strings.moreOfThisKind : strings.moreOfTheseKinds)(more) : '';
   // A process that sends and then crashes is told in that order.
   const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
-  const inOrder = (own: Moment | string | undefined) => (isEarlier ? [next, own, group] : [own, group, next]);
+  const inOrder = (own: Words | undefined) => (isEarlier ? [next?.said, own, group] : [own, group, next?.said]);
   const words = fittingAt(
     run,
     main.at,
-    [...inOrder(first), last],
-    [...inOrder(tellOccurrences(run, changes)), last],
-    [listTitles(run, changes), group, next ?? last],
+    [...inOrder(first?.said), last?.said],
+    [...inOrder(tellOccurrences(run, changes)), last?.said],
+    [listTitles(run, changes), group, (next ?? last)?.said],
   );
   const { isEdited, ownFaults } = originOf(run);
   const isClick = isEdited && main.weight === 'turn' && changes.some(({ index }) => ownFaults.includes(index));
   const { title } = (isClick && first) || main;
   const lost = last === main ? [] : (last?.focus?.sends ?? []);
   const focus = lost.length > 0 ? { ...main.focus, sends: [...(main.focus?.sends ?? []), ...lost] } : main.focus;
-  return { ...main, ...words, title, focus, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
+  const weight = main.weight === 'detail' && first ? 'turn' : main.weight;
+  // Only the main sentence has its marks in the picture.
+  return { ...main, ...worded(withPhrases(words, main.said.phrases)), title, focus, faults, weight };
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */
@@ -77,18 +80,17 @@ function momentOfOccurrences(
     at: trace.at(event),
     event,
     process: trace.lanes[trace.lane(event)],
-    title,
-    text: joined([text, hasRoom && remark]),
+    title: String(title),
+    ...worded(joined([text, hasRoom && remark])),
     weight: 'turn',
     focus: focusOn(run, occurrences),
   };
   if (occurrences.length === 1) return moment;
-  const listed = { ...moment, whole: undefined, phrases: undefined };
-  if (isOneHeal(run, occurrences)) return { ...listed, title: reconnected, text: strings.partitionEnds };
+  if (isOneHeal(run, occurrences)) return { ...moment, title: reconnected, ...worded(strings.partitionEnds) };
   const list = tellOccurrences(run, occurrences);
   const heading =
-    withNames(run, list).length <= LONGEST_TITLE ? list.slice(0, -1) : strings.faultCount(occurrences.length);
-  return { ...listed, title: heading, text: joined([list, moment.consequence]) };
+    withNames(run, list).length <= LONGEST_TITLE ? withoutStop(list) : strings.faultCount(occurrences.length);
+  return { ...moment, title: String(heading), ...worded(joined([list, moment.consequence])) };
 }
 
 /** Whether the faults all end, all of them cut links, and no link stays cut. */
@@ -101,8 +103,8 @@ function isOneHeal(run: Simulation, occurrences: readonly FaultOccurrence[]): bo
 }
 
 /** The shortest way to tell faults. */
-function listTitles(run: Simulation, occurrences: readonly FaultOccurrence[]): string {
-  const titles = occurrences.map((occurrence) => tellFault(run, occurrence).title);
+function listTitles(run: Simulation, occurrences: readonly FaultOccurrence[]): Words {
+  const titles = occurrences.map((occurrence) => String(tellFault(run, occurrence).title));
   return joined(
     [...new Set(titles)].map((title) => strings.repeated(title, titles.filter((one) => one === title).length)),
   );
@@ -160,11 +162,11 @@ function focusOn({ trace }: Simulation, occurrences: readonly FaultOccurrence[])
 }
 
 /** Like faults share a sentence: "S1, S2 and S3 crash." */
-export function tellOccurrences(run: Simulation, occurrences: readonly FaultOccurrence[]): string {
+export function tellOccurrences(run: Simulation, occurrences: readonly FaultOccurrence[]): Words {
   const all = occurrences.map((occurrence) => ({ ...tellFault(run, occurrence), fault: occurrence.fault }));
   const sentences = all.map(({ text, shared }) => {
     const names = all.flatMap((one) => (one.shared === shared && 'process' in one.fault ? [one.fault.process] : []));
     return shared?.([...new Set(names)], new Set(names).size) ?? text;
   });
-  return joined([...new Set(sentences)]);
+  return joined(distinct(sentences));
 }

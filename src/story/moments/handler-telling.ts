@@ -1,9 +1,11 @@
 /** Tells a handler of an algorithm that has no sentences of its own: its cause, its changes and its messages. */
+
 import { list } from '#language';
+import { asSaid, type Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import * as scene from '#strings/scene.ts';
 import { isSame } from '../../core/base/is-same.ts';
-import { abridged } from '../../core/base/words.ts';
+import { abridged, joined } from '../../core/base/words.ts';
 import { payloadOf } from '../../core/model/trace/payload.ts';
 import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -17,7 +19,7 @@ const MAX_TYPES = 2;
 const LONGEST_VALUE = 32;
 
 /** `step`: the sentence of the event, if it is a step. It takes the place of the changed fields. */
-export function tellHandler(simulation: Simulation, { id, process = '' }: TraceEvent, step?: string): Telling {
+export function tellHandler(simulation: Simulation, { id, process = '' }: TraceEvent, step?: Words): Telling {
   const { trace, protocol } = simulation;
   const sends = sendsOf(trace, id).filter((send) => !protocol.isRoutine?.(trace.word(send), payloadOf(trace, send)));
   const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MAX_TYPES);
@@ -28,13 +30,14 @@ export function tellHandler(simulation: Simulation, { id, process = '' }: TraceE
     step ?? (fields && scene.nowHolds(fields)),
     ...types.map((type) => sentText(simulation, process, type, sends)),
   ];
-  const told = { text: text.filter(Boolean).join(' '), focus: { chain: 1 } };
+  const told = { text: joined(text), focus: { chain: 1 } };
   if (step !== undefined) return told;
   // A message that sets off a broadcast usually begins the next phase.
   const weight = trace.kind(id) === 'receive' && sends.length > types.length ? 'key' : 'turn';
   if (sends[0] !== undefined) {
     const type = trace.word(sends[0]);
-    const what = told.text.includes(type) ? type : protocol.caption(type, payloadOf(trace, sends[0]));
+    const caption = protocol.caption(type, payloadOf(trace, sends[0]));
+    const what = asSaid(told.text).data.some((label) => label.includes(type)) ? type : caption;
     return { ...told, title: strings.sendsType(process, what), weight };
   }
   const field = changes[0]?.name;
@@ -76,7 +79,7 @@ function isOnlyHandler({ trace }: Simulation, handler: EventId, first: EventId):
   return true;
 }
 
-export function causeText(simulation: Simulation, handler: EventId, process: string): string | undefined {
+export function causeText(simulation: Simulation, handler: EventId, process: string): Words | undefined {
   const { trace } = simulation;
   if (handler < 0) return undefined;
   if (trace.kind(handler) === 'timer') return scene.timerFires(process, trace.word(handler));
@@ -88,7 +91,7 @@ function wordsOf({ protocol, trace }: Simulation, message: EventId): string {
   return `“${protocol.caption(trace.word(message), payloadOf(trace, message))}”`;
 }
 
-function sentText(simulation: Simulation, process: string, type: string, all: readonly EventId[]): string {
+function sentText(simulation: Simulation, process: string, type: string, all: readonly EventId[]): Words {
   const sends = all.filter((send) => simulation.trace.word(send) === type);
   const [words = '', other] = new Set(sends.map((send) => wordsOf(simulation, send)));
   const receivers = [...new Set(sends.map((send) => endsOf(simulation.trace, send).to))];

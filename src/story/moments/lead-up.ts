@@ -1,4 +1,5 @@
 /** Tells how a found run gets to its goal or failure. */
+import { replaced } from '#say';
 import { held } from '#strings/world.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { holdAt } from '../../core/hand/play.ts';
@@ -6,7 +7,7 @@ import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { statedMatches } from '../goal.ts';
 import { evidenceAmong } from './decision-telling.ts';
-import type { Moment } from './moment.ts';
+import { type Moment, worded } from './moment-type.ts';
 import { readChapter, sentencesIn } from './moments.ts';
 
 /** So many of the events that a goal rests on are listed. */
@@ -26,7 +27,7 @@ export function* leadUp(run: Simulation, at: TrueTime): Pieces<readonly Moment[]
   return (
     [...told, ...moments.filter((one) => one.at >= run.reached)]
       // The reader of a list has nothing to press.
-      .map((one) => ({ ...one, text: one.text.replace(held, '').trim() }))
+      .map((one) => ({ ...one, ...worded(replaced(one.said, held)) }))
       .filter(({ text }) => text !== '')
   );
 }

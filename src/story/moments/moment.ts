@@ -1,8 +1,10 @@
 /** The sentence for any instant of a run. Where nothing worth a sentence happens, the last one stays. */
+import { distinct, fromTrace, type Like, rewritten, type Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import { atOnce } from '../../core/base/at-once.ts';
+import { keptIn, memoize } from '../../core/base/memoize.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { abridged, asSentence } from '../../core/base/words.ts';
+import { abridged, asSentence, joined } from '../../core/base/words.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -25,12 +27,12 @@ import {
 import { defaultTelling, defaultTitle } from './default-telling.ts';
 import { faultMoment } from './fault-moment.ts';
 import { faultOccurrencesAt, isSpareCopy } from './fault-occurrences.ts';
-import { fittingAt, inRow, isSlide } from './fit.ts';
+import { fittingAt, isSlide } from './fit.ts';
 import { causeText } from './handler-telling.ts';
-import type { Moment } from './moment-type.ts';
+import { processesIn } from './labels.ts';
+import { type Moment, worded } from './moment-type.ts';
 import { withSequel } from './overtaken.ts';
 import { isOwnCall } from './own-calls.ts';
-import { processesIn } from './sentence-data.ts';
 import { tellFault } from './tell-fault.ts';
 
 export type { Moment };
@@ -41,7 +43,7 @@ export const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
 const MAX_LOOKED_AT = 4_000;
 
 /** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
-const cache = new WeakMap<Scenario, Map<EventId, Moment | undefined>>();
+const toldEvents = memoize((_: Scenario) => new Map<EventId, Moment | undefined>());
 
 /** The last instant up to `at` that has a sentence; undefined: none so far. */
 export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefined {
@@ -70,7 +72,7 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   let best: Moment | undefined;
   for (let event = Math.max(trace.countAt(at - 1), end - MAX_LOOKED_AT); event < end; event += 1) {
     if (occurrences.some(({ events }) => events.includes(event))) continue;
-    const isNew = !cache.get(scenario)?.has(event);
+    const isNew = !toldEvents(scenario).has(event);
     const moment = momentOfEvent(simulation, event);
     if (moment && (!best || outranks(simulation, moment, best))) best = moment;
     if (moment && moment.weight !== 'detail') turns.push(moment);
@@ -106,10 +108,10 @@ function withGoal(run: Simulation, at: TrueTime, told: Moment | undefined): Mome
   if (match === undefined && stages.length === 0) return told;
   const event = match?.events.at(-1) ?? trace.countAt(at) - 1;
   if (event < 0) return told;
-  const said = told ?? routineMoment(run, event);
-  const { text, whole } = inRow(said, ...new Set(stages), ...matches.map((one) => tellMatch(run, one)));
+  const base = told ?? routineMoment(run, event);
+  const words = joined([base.said, ...distinct(stages), ...matches.map((one) => tellMatch(run, one))]);
   const weight = told?.weight === 'harm' ? 'harm' : 'key';
-  const moment = { ...said, at, text: shortened(text), whole, weight } as const;
+  const moment = { ...base, at, ...worded(shortened(words)), weight } as const;
   if (match === undefined) return moment;
   return {
     ...moment,
@@ -123,12 +125,13 @@ export function routineMoment(run: Simulation, event: EventId): Moment {
   const { trace, protocol } = run;
   const seen = trace.seen(event);
   const process = trace.lanes[trace.lane(event)];
-  const text = protocol.sentence(seen) ?? causeText(run, handlerOf(trace, event), process ?? '') ?? '';
-  return { at: seen.at, event, process, text: asSentence(text), title: defaultTitle(run, seen), weight: 'turn' };
+  const text = fromTrace(protocol.sentence(seen) ?? '') || causeText(run, handlerOf(trace, event), process ?? '');
+  const title = String(defaultTitle(run, seen));
+  return { at: seen.at, event, process, ...worded(asSentence(text ?? '')), title, weight: 'turn' };
 }
 
 /** The sentence of the event that reaches a goal. Values tell all of a goal that asks for no event. */
-export function reachingSentence(run: Simulation, { events }: Match): string | undefined {
+export function reachingSentence(run: Simulation, { events }: Match): Words | undefined {
   const isOfStates = run.protocol.situations.some(({ goal }) => goal?.latches.every(({ event }) => !event));
   const last = events.at(-1);
   return isOfStates || last === undefined ? undefined : sentenceOf(run, last);
@@ -137,16 +140,19 @@ export function reachingSentence(run: Simulation, { events }: Match): string | u
 /** Adds the titles of the instant's other turns, where they speak of a process that the sentence leaves out. */
 function withOthers(run: Simulation, best: Moment, turns: readonly Moment[]): Moment {
   if (turns.length < 2 || isSlide(run, best.at)) return best;
-  const named = processesIn(run, best.whole ?? best.text);
+  const named = processesIn(run, best.said.data);
   // Each process is named once, with its last step.
   const titles = new Map<ProcessId, string>();
   for (const { process, title } of turns) {
-    const [subject] = processesIn(run, title);
+    const [subject] = processesIn(run, [title]);
     if (subject === undefined || named.includes(subject) || process === best.process) continue;
     if (title !== best.title && isClause(title, subject)) titles.set(subject, title);
   }
   if (titles.size === 0) return best;
-  return { ...best, ...fittingAt(run, best.at, [best, strings.atSameTime([...titles.values()])], [best]) };
+  return {
+    ...best,
+    ...worded(fittingAt(run, best.at, [best.said, strings.atSameTime([...titles.values()])], [best.said])),
+  };
 }
 
 /** Whether a title can be part of a sentence: "S2 times out" can, "Ask S2" cannot. */
@@ -163,12 +169,12 @@ function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined
   // The focus of the sentence that is replaced serves only if it is about the same process.
   const replaced = culprit === undefined || best?.process === trace.lanes[trace.lane(culprit)] ? best : undefined;
   const event = replaced?.event ?? culprit ?? trace.countAt(at) - 1;
-  const finding = shortened(findingOf(run, broken));
+  const finding = shortened(fromTrace(findingOf(run, broken)));
   return {
     at,
     event,
     process: trace.lanes[trace.lane(event)],
-    ...fittingAt(run, at, [finding, tellDifference(run, event)], [finding]),
+    ...worded(fittingAt(run, at, [finding, tellDifference(run, event)], [finding])),
     title: strings.claimBreaks,
     focus: { ...replaced?.focus, notes: [] },
     weight: 'harm',
@@ -177,18 +183,15 @@ function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined
 }
 
 /** undefined: the event is routine. */
-export function sentenceOf(simulation: Simulation, event: EventId): string | undefined {
+export function sentenceOf(simulation: Simulation, event: EventId): Words | undefined {
   const occurrence = faultOccurrencesAt(simulation, simulation.trace.at(event)).find((one) => one.event === event);
-  return momentOfEvent(simulation, event)?.text ?? (occurrence && tellFault(simulation, occurrence).text);
+  return momentOfEvent(simulation, event)?.said ?? (occurrence && tellFault(simulation, occurrence).text);
 }
 
 export function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {
   const { scenario, reached } = simulation;
   if (reached < 0) return tell(simulation, event);
-  const known = cache.get(scenario) ?? new Map<EventId, Moment | undefined>();
-  cache.set(scenario, known);
-  if (!known.has(event)) known.set(event, tell(simulation, event));
-  return known.get(event);
+  return keptIn(toldEvents(scenario), event, () => tell(simulation, event));
 }
 
 function tell(simulation: Simulation, id: EventId): Moment | undefined {
@@ -215,16 +218,14 @@ function asMoment(simulation: Simulation, event: TraceEvent, telling: Telling): 
     at: event.at,
     event: event.id,
     process: event.process,
-    text: shortened(telling.text),
-    title: abridged(telling.title ?? defaultTitle(simulation, event), 40),
+    ...worded(shortened(telling.text)),
+    title: abridged(String(telling.title ?? defaultTitle(simulation, event)), 40),
     weight: telling.weight ?? (isSpareCopy(simulation.trace, event.id) ? 'detail' : 'turn'),
   };
 }
 
 /** A word may be a value that appends have made long. Only ASCII is taken for one: Chinese has no spaces. */
-export function shortened(text: string): string {
-  return abridged(
-    text.replace(/[!-~]{60,}/g, (word) => abridged(word, 40)),
-    800,
-  );
+export function shortened<Given extends Words>(words: Given): Like<Given> {
+  const withShortWords = (text: string) => text.replace(/[!-~]{60,}/g, (word) => abridged(word, 40));
+  return rewritten(words, (text) => abridged(withShortWords(text), 800));
 }

@@ -11,7 +11,8 @@ import { toldOutcome } from '../outcome/account.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
-import { type Moment, momentOfInstant } from './moment.ts';
+import { momentOfInstant } from './moment.ts';
+import { type Moment, worded } from './moment-type.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
 export interface Chapter extends TimeSpan {
@@ -79,7 +80,8 @@ export function* unjudgedMoments(run: Simulation): Pieces<readonly Moment[]> {
   const chosen = yield* chooseIn(run, span);
   if (!hasOutcome(run, span)) return yield* markedMoments(run, chosen, span);
   const { text = '', focus } = (run.status === 'finished' && toldOutcome(run)) || {};
-  const end: Moment = { at: span.to, event: undefined, process: undefined, title: '', text, focus, weight: 'turn' };
+  const place = { at: span.to, event: undefined, process: undefined };
+  const end: Moment = { ...place, title: '', ...worded(text), focus, weight: 'turn' };
   return yield* markedMoments(run, [...chosen, end], span);
 }
 

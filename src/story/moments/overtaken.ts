@@ -45,5 +45,5 @@ export function withSequel(run: Simulation, event: EventId, told: Telling): Tell
   if (!isBrief || trace.cause(handlerOf(trace, later)) === handler) return told;
   const sequel = protocol.sentence(trace.seen(later));
   if (sequel === undefined || sequel === protocol.sentence(trace.seen(event))) return told;
-  return { ...told, ...fittingAt(run, trace.at(event), [told, strings.rightAfter(sequel)], [told]) };
+  return { ...told, text: fittingAt(run, trace.at(event), [told.text, strings.rightAfter(sequel)], [told.text]) };
 }

@@ -3,8 +3,8 @@
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { processesIn } from './labels.ts';
 import type { Moment } from './moment-type.ts';
-import { processesIn } from './sentence-data.ts';
 
 /**
  * Sentences are of one kind if they have the same weight and the same parts, and if their events and the direct results
@@ -18,18 +18,18 @@ export function sentenceKinds({ trace, scenario }: Simulation): (moment: Moment)
     const states = trace.kind(id) === 'step' ? Object.values(Object(trace.extra(id))).filter(isState) : [];
     return [trace.kind(id), trace.word(id), ...states].join(' ');
   };
-  return ({ at, event = 0, weight, phrases = {}, focus = {} }) => {
+  return ({ at, event = 0, weight, said, focus = {} }) => {
     const results = new Set<string>();
     for (let id = event + 1; id < trace.length && trace.at(id) === at && trace.cause(id) === event; id += 1)
       results.add(shapeOf(id));
-    const colours = Object.keys(phrases).sort();
+    const colours = Object.keys(said.phrases).sort();
     return [weight, ...colours, ...Object.keys(focus), shapeOf(event), ...results].join();
   };
 }
 
 /** Equal for sentences of one kind about the same processes, also in two runs. */
 export function gistOf(run: Simulation, moment: Moment): string {
-  return [sentenceKinds(run)(moment), ...processesIn(run, moment.whole ?? moment.text)].join();
+  return [sentenceKinds(run)(moment), ...processesIn(run, moment.said.data)].join();
 }
 
 /** The process that a step is about, such as the suspected one, or else the one that acts. */

@@ -1,5 +1,6 @@
 /** When nothing new has happened for a while, the sentence says how things stand. */
 
+import type { Words } from '#say';
 import * as strings from '#strings/moments.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
@@ -11,7 +12,8 @@ import { leadingRole } from '../leading-role.ts';
 import { latestMarked } from '../marks/marked-moments.ts';
 import { isNotable } from '../notable.ts';
 import { firstThatFits } from './fit.ts';
-import { latestMoment, type Moment } from './moment.ts';
+import { latestMoment } from './moment.ts';
+import { type Moment, worded } from './moment-type.ts';
 
 /** So many routine events for each process are "a while": about three rounds of heartbeats. */
 const QUIET_EVENTS_PER_LANE = 10;
@@ -47,14 +49,14 @@ export function statusAt(run: Simulation, at: TrueTime): Moment {
     event: undefined,
     process: undefined,
     title: '',
-    ...firstThatFits(run, [...state, routine], state),
+    ...worded(firstThatFits(run, [...state, routine], state)),
     weight: 'detail',
     isStatus: true,
   };
 }
 
 /** A role is only a belief, which a process that is paused or cut off may hold alone. */
-function tellLeaders({ protocol }: Simulation, { processes, links }: World): string {
+function tellLeaders({ protocol }: Simulation, { processes, links }: World): Words {
   const role = leadingRole(protocol);
   if (role === undefined) return '';
   const holders = processes.filter(

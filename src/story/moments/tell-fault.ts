@@ -1,5 +1,6 @@
 /** The sentences and titles of faults, whatever the protocol. */
 
+import type { Words } from '#say';
 import * as titles from '#strings/moments.ts';
 import * as strings from '#strings/world.ts';
 import { unreachable } from '../../core/base/assert.ts';
@@ -26,12 +27,12 @@ import { type FaultOccurrence, faultOccurrencesAt } from './fault-occurrences.ts
 const QUOTED_LABEL = 40;
 
 export interface FaultWords {
-  readonly title: string;
-  readonly text: string;
+  readonly title: Words;
+  readonly text: Words;
   /** A second sentence, for a fault that has its moment to itself. */
-  readonly remark?: string | false;
+  readonly remark?: Words | false;
   /** Faults of one instant with the same function share a sentence. */
-  readonly shared?: (names: readonly string[], count: number) => string;
+  readonly shared?: (names: readonly string[], count: number) => Words;
   /** The fault did not do what its kind usually does, so the protocol's sentence for it is not used. */
   readonly isUnusual?: boolean;
 }
@@ -233,7 +234,7 @@ function ofProcess(run: Simulation, { event, phase }: FaultOccurrence, process: 
 }
 
 /** `healed` is said only if no other fault keeps one of its links cut; for a partition, any link. */
-function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: string): FaultWords {
+function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: Words): FaultWords {
   const { lanes } = run.trace;
   const world = passingWorld(run, run.trace.at(event));
   const rest = tellSides(world);
@@ -245,11 +246,11 @@ function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: s
   return { title: isHealed ? titles.reconnected : titles.cutEnds, text, isUnusual: rest !== '' };
 }
 
-function shared(title: string, tell: NonNullable<FaultWords['shared']>, process: ProcessId): FaultWords {
+function shared(title: Words, tell: NonNullable<FaultWords['shared']>, process: ProcessId): FaultWords {
   return { title, text: tell([process], 1), shared: tell };
 }
 
-function tellDegrade({ from, to, bothWays, loss, duplicate, delay }: Extract<Fault, { kind: 'degrade' }>): string {
+function tellDegrade({ from, to, bothWays, loss, duplicate, delay }: Extract<Fault, { kind: 'degrade' }>): Words {
   const percent = (share: number) => String(Math.round(share * 1e6) / 1e4);
   const changes = [
     ...(loss === undefined ? [] : [strings.lossOf(percent(loss))]),
@@ -261,7 +262,7 @@ function tellDegrade({ from, to, bothWays, loss, duplicate, delay }: Extract<Fau
   return strings.degraded(name(from), name(to), bothWays, changes);
 }
 
-export function tellLoss(run: Simulation, lost: EventId): string {
+export function tellLoss(run: Simulation, lost: EventId): Words {
   const { trace } = run;
   const message = messageOf(run, trace.cause(lost));
   if (trace.word(lost) === 'crashed') return strings.isLostAtCrashed(message, endsOf(trace, lost).to);
@@ -270,7 +271,7 @@ export function tellLoss(run: Simulation, lost: EventId): string {
 }
 
 /** Why a fault finds no target. */
-export function tellMoot(run: Simulation, fault: Fault): string {
+export function tellMoot(run: Simulation, fault: Fault): Words {
   const why = whyNotStaged(run, fault);
   if (why !== undefined) return why;
   if ('message' in fault) {
@@ -295,7 +296,7 @@ function timerTitle(
 }
 
 /** `“vote?” from S1 to S2`. */
-function messageAt(run: Simulation, address: string): string {
+function messageAt(run: Simulation, address: string): Words {
   const send = findSend(run.trace, address);
   return send === undefined ? address : messageOf(run, send);
 }

@@ -1,5 +1,6 @@
 /** The account of a finished run: the work that was planned, done, refused and left waiting (docs/effects.md). */
 
+import type { Words } from '#say';
 import { isBroken } from '#strings/moments.ts';
 import * as strings from '#strings/work.ts';
 import { memoizePieces } from '../../core/base/memoize.ts';
@@ -15,8 +16,6 @@ import type { OutcomeTelling } from '../../core/sim/protocol/telling.ts';
 import type { Job, Tally, Work } from '../../core/sim/protocol/work.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { endsHeld } from '../goal.ts';
-import type { Worded } from '../moments/moment-type.ts';
-import { withPhrases } from '../moments/phrases.ts';
 import { datedFinding, firstBroken } from '../standing.ts';
 import { failedProbe } from './probe.ts';
 import { isStillDisturbed, runAhead } from './run-ahead.ts';
@@ -81,7 +80,7 @@ function* withHarmAhead(account: Account): Pieces<Account> {
 }
 
 /** Empty if the run ends well, or only needs more time. */
-function* tellHarm(run: Simulation): Pieces<string> {
+function* tellHarm(run: Simulation): Pieces<Words> {
   const broken = firstBroken(run);
   if (broken !== undefined) return isBroken(datedFinding(run, broken));
   const told = toldOutcome(run);
@@ -113,8 +112,8 @@ export function runOnUntil({ reached }: Simulation): TrueTime {
   return Math.min(reached + Math.min(Math.max(2 * reached, RUN_ON.least), RUN_ON.most), MAX_DURATION);
 }
 
-export function toldOutcome(run: Simulation): (OutcomeTelling & Worded) | undefined {
-  const tell = () => withPhrases(run.protocol.outcome?.(passingWorld(run, run.reached), run));
+export function toldOutcome(run: Simulation): OutcomeTelling | undefined {
+  const tell = () => run.protocol.outcome?.(passingWorld(run, run.reached), run);
   return underChanges(run, run.trace.length, tell);
 }
 

@@ -1,5 +1,6 @@
 /** Traces work that is not done to its cause: a stopped process, a lost message or a late answer. */
 
+import { areSameWords, asSaid, type Words } from '#say';
 import * as strings from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
@@ -11,8 +12,10 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import type { Job } from '../../core/sim/protocol/work.ts';
 import { extraRun, RUN_WORK } from '../extra-run.ts';
 import { endsOf } from '../find-messages.ts';
+import { processesIn } from '../moments/labels.ts';
 import { isAction } from '../origin.ts';
 import { tellLost } from '../path/message-words.ts';
+import { dated } from '../standing.ts';
 import { type Entry, plannedAccountOf } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
 import { type MissingMessage, missingMessages } from './missing-messages.ts';
@@ -28,7 +31,7 @@ export function firstUndone(entries: readonly Entry[]): Job | undefined {
  * Faults may hit work that has failed already. Runs without them only decide which faults are left out: every
  * sentence is about this run.
  */
-export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Pieces<string> {
+export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Pieces<Words> {
   const { scenario } = run;
   const job = firstUndone(entries);
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
@@ -57,8 +60,8 @@ export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Piece
   if (before === undefined) return causeOf(run, job);
   // What holds the work up at the end says more, unless it is one of the faults that came too late to matter.
   const latest = causeOf(run, job);
-  const words = new Set(latest.match(/\w+/g));
-  const isNamed = (fault: Fault) => (fault.kind !== 'crash' && fault.kind !== 'pause') || words.has(fault.process);
+  const named = processesIn(run, asSaid(latest).data);
+  const isNamed = (fault: Fault) => (fault.kind !== 'crash' && fault.kind !== 'pause') || named.includes(fault.process);
   return outages.some((fault) => fault.at >= before && isNamed(fault)) ? causeOf(run, job, before) : latest;
 }
 
@@ -71,7 +74,7 @@ function isOutageAt(fault: Fault, at: TrueTime): boolean {
 }
 
 /** `before`: outages from this time on are no cause. */
-export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime): string {
+export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime): Words {
   if (job === undefined) return '';
   const { trace, reached } = run;
   const { process, reason, from, status } = job;
@@ -92,11 +95,11 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
   const meetsCut = eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'cut' && trace.at(id) >= from);
   const hindrance = (at: TrueTime) => {
     const text = tellHindrance(run, process, at);
-    return !meetsCut && text === tellWorstCut(passingWorld(run, at)) ? '' : text;
+    return !meetsCut && areSameWords(text, tellWorstCut(passingWorld(run, at))) ? '' : text;
   };
   const wait = hindrance(end);
   const tellAt = before === undefined ? strings.atTime : strings.beforeTime;
-  const dated = ['', hindrance(reached)].includes(wait) ? wait : tellAt(timeText(before ?? end), wait);
+  const datedWait = wait === '' || areSameWords(wait, hindrance(reached)) ? wait : dated(wait, before ?? end, tellAt);
   // What is out of order at the end is no cause of an operation that never met it.
   if (
     lost !== undefined &&
@@ -111,13 +114,13 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
     blocked.filter(({ send }) => stopped(until) === '' || endsOf(trace, send).to !== process),
     end,
   );
-  if (process && !isWaiting && stopped(until) !== stopped(end))
+  if (process && !isWaiting && !areSameWords(stopped(until), stopped(end)))
     return joined([
-      obstacles && strings.beforeTime(timeText(until), obstacles),
+      obstacles && dated(obstacles, until, strings.beforeTime),
       strings.forgetsIt(process, timeText(until)),
     ]);
-  if (stopped(end) !== '') return joined([obstacles, dated]);
-  return joined([dated, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
+  if (stopped(end) !== '') return joined([obstacles, datedWait]);
+  return joined([datedWait, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
 }
 
 function isStillBlocked(run: Simulation, { send, loss }: MissingMessage, at: TrueTime): boolean {
@@ -130,7 +133,7 @@ function isStillBlocked(run: Simulation, { send, loss }: MissingMessage, at: Tru
 }
 
 /** The receivers that the first sender of these messages cannot reach. */
-function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: TrueTime): string {
+function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: TrueTime): Words {
   const links = blocked.map(({ send }) => endsOf(run.trace, send));
   return tellObstacles(
     passingWorld(run, at),
@@ -140,11 +143,11 @@ function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: T
 }
 
 /** Whether a sentence names a process that is stopped, or both ends of a cut link. */
-function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
+function namesTrouble(run: Simulation, words: Words, at: TrueTime): boolean {
   const { processes, links } = passingWorld(run, at);
-  const words = new Set(text.match(/\w+/g));
+  const named = processesIn(run, asSaid(words).data);
   return (
-    processes.some(({ id, status }) => status !== 'up' && words.has(id)) ||
-    links.some(({ cut, from, to }) => cut && words.has(from) && words.has(to))
+    processes.some(({ id, status }) => status !== 'up' && named.includes(id)) ||
+    links.some(({ cut, from, to }) => cut && named.includes(from) && named.includes(to))
   );
 }

@@ -1,4 +1,5 @@
 /** What a run's changed rules cost it, beside the same run with the original ones (docs/changing-rules.md). */
+import type { Words } from '#say';
 import * as strings from '#strings/decisions.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
@@ -20,8 +21,8 @@ export interface Loss {
   /** The id of the work, or the name of what was measured. */
   readonly id: string;
   /** What the outcome says of it anyway. */
-  readonly fact: string;
-  readonly comparison: string;
+  readonly fact: Words;
+  readonly comparison: Words;
 }
 
 /** More messages are a cost from this factor on, and from this many. */
@@ -65,7 +66,7 @@ function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean 
 }
 
 function costBeside(now: Account, before: Account): Loss | undefined {
-  const cost = (id: string, comparison: string, fact = ''): Loss => ({ kind: 'cost', id, fact, comparison });
+  const cost = (id: string, comparison: Words, fact: Words = ''): Loss => ({ kind: 'cost', id, fact, comparison });
   const changes = [...changedMeasures(now.run, before.run), ...changedWaits(now, before)];
   const [harm, delay] = ['harm', 'slower'].map((wanted) => changes.find(({ kind }) => kind === wanted));
   // A rule that avoids a harm may pay for that with time or messages.
@@ -81,7 +82,7 @@ function costBeside(now: Account, before: Account): Loss | undefined {
 }
 
 /** Names the changed rules that this run does not put to the test. */
-export function tellUntested({ scenario: { rules = {} }, departures }: Simulation): string {
+export function tellUntested({ scenario: { rules = {} }, departures }: Simulation): Words {
   const unused = Object.keys(rules).filter((id) => departures[id] === undefined);
   const alike = Object.keys(rules).filter((id) => departures[id] === NEVER);
   return joined([...unused.map(strings.neverUsed), ...alike.map(strings.decidesAlike)]);

@@ -1,5 +1,6 @@
 /** Green means promised: finds why a run without damage is not green (docs/effects.md). */
 
+import type { Words } from '#say';
 import * as strings from '#strings/answer.ts';
 import { noProof } from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
@@ -20,7 +21,7 @@ import { unsentRequests } from './unsent.ts';
 export interface Doubt {
   /** `undone`: a request or an action of the user's never happens. */
   readonly kind: 'lucky' | 'undone';
-  readonly text: string;
+  readonly text: Words;
   readonly risk?: Risk;
 }
 
@@ -52,7 +53,7 @@ export function harmfulFlaws(run: Simulation, told: OutcomeTelling | undefined):
   return told?.toleratesFlaws ? [] : flawsInForce(run).filter((flaw) => flaw.breaks.length > 0 && !isOff(flaw));
 }
 
-function tellUndone(run: Simulation): string | undefined {
+function tellUndone(run: Simulation): Words | undefined {
   const { request } = unsentRequests(run).at(-1) ?? {};
   if (request !== undefined) return strings.wasNotSent(request.client, requestText(request));
   const { scenario, trace } = run;

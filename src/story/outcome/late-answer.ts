@@ -1,4 +1,5 @@
 /** Finds a timeout that is shorter than the wait for its answer. */
+import type { Words } from '#say';
 import * as strings from '#strings/work.ts';
 import { roundedLength } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
@@ -21,7 +22,7 @@ interface RoundTrip {
 const MAX_READ = 4_000;
 
 /** A type of request whose answers mostly come after a timeout, and never lead to anything. Empty if there is none. */
-export function tellLateAnswer(run: Simulation, { from, until = run.reached }: Job): string {
+export function tellLateAnswer(run: Simulation, { from, until = run.reached }: Job): Words {
   const { trace } = run;
   const isUsed = ({ answer }: RoundTrip) =>
     sendsOf(trace, answer).length > 0 || trace.calls(answer).some((id) => trace.cause(id) === answer);

@@ -1,5 +1,6 @@
 /** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
 
+import { alreadySays, areSameWords, asSaid, fromTrace, uncoloured, type Words, withPhrases } from '#say';
 import { notCompared } from '#strings/decisions.ts';
 import * as strings from '#strings/moments.ts';
 import * as work from '#strings/work.ts';
@@ -7,20 +8,21 @@ import * as world from '#strings/world.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { memoizePieces } from '../../core/base/memoize.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { firstSentences, joined } from '../../core/base/words.ts';
+import { firstSentences, joined, withoutStop } from '../../core/base/words.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { aimedAt } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
-import type { Result, Risk, Sentence } from '../../core/sim/protocol/telling.ts';
+import type { Verdict } from '../../core/sim/protocol/claims.ts';
+import type { OutcomeTelling, Result, Risk, Sentence } from '../../core/sim/protocol/telling.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
 import { faultsOf, tellOccurrences } from '../moments/fault-moment.ts';
 import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
-import { firstThatFits, inRow } from '../moments/fit.ts';
+import { firstThatFits } from '../moments/fit.ts';
+import { processesIn, valuesIn } from '../moments/labels.ts';
 import { type Moment, reachingSentence, shortened } from '../moments/moment.ts';
-import type { Worded } from '../moments/moment-type.ts';
-import { processesIn, valuesIn } from '../moments/sentence-data.ts';
+import { type Worded, worded } from '../moments/moment-type.ts';
 import { originOf } from '../origin.ts';
 import { tellUnmade } from '../staging/tell-staged.ts';
 import { countOf, datedFinding, findingOf, firstBroken, shownClaims } from '../standing.ts';
@@ -34,7 +36,7 @@ import { findAssumptionNotes } from './unmet-assumptions.ts';
 export interface Outcome extends Moment {
   readonly result: Result;
   /** For the answer to a press: what went wrong and why, without what still holds. */
-  readonly brief: string;
+  readonly brief: Words;
   /** Why a run without damage is not green. Its `result` is then `open`, though the library calls it `fine`. */
   readonly doubt?: Doubt['kind'] | undefined;
   /** What the run was lucky with, or what allows its damage. */
@@ -42,7 +44,7 @@ export interface Outcome extends Moment {
   /** The damage is a claim that first breaks after the run's end. The `result` is then `allowed`. */
   readonly breaksLater?: boolean;
 }
-type Ending = Sentence & Worded & Pick<Outcome, 'result' | 'breaksLater'> & { readonly brief?: string };
+type Ending = Sentence & Pick<Outcome, 'result' | 'breaksLater'> & { readonly brief?: Words };
 
 const concluded = memoizePieces(conclude);
 
@@ -65,28 +67,9 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   const told = run.status === 'finished' ? toldOutcome(run) : undefined;
   let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
   const broken = firstBroken(run);
-  if (broken !== undefined) {
-    const said = told?.result === 'allowed' ? told : { text: ofBroken(run) };
-    // After an edit, the protocol's harm need not be the one that breaks the claim.
-    const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
-    const harm = firstThatFits(
-      run,
-      [said, finding && addsData(run, findingOf(run, broken), said.text) ? finding : ''],
-      [said],
-    );
-    const loss = yield* lossBeside(run, yield* originalRun(run));
-    const more = loss?.kind === 'work' && !said.text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
-    const note = (yield* findAssumptionNotes(run)).get(broken.claim);
-    const dated = datedFinding(run, broken);
-    // A finding of two sentences leaves no room to say that a claim is broken.
-    const start = said === told || firstSentences(dated, 1) === dated ? said.text : dated;
-    const brief = note
-      ? joined([strings.isBroken(firstSentences(dated, 1)), note])
-      : firstSentences(joined([start, finding && dated]), 2);
-    ending = { ...said, brief, ...firstThatFits(run, [harm, note, ...more], [harm, note]), result: 'broken' };
-  } else if (run.overflow) {
-    ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
-  } else if (run.status === 'finished') {
+  if (broken !== undefined) ending = yield* ofBrokenClaim(run, broken, told);
+  else if (run.overflow) ending = { text: fromTrace(run.overflow.translation ?? run.overflow.message), result: 'open' };
+  else if (run.status === 'finished') {
     const account = yield* accountOf(run);
     const cause = yield* firstCauseOf(
       run,
@@ -97,14 +80,13 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   ending = withGoal(run, ending);
   const doubt = ending.result === 'fine' ? doubtAbout(run, told) : undefined;
   if (doubt !== undefined) ending = withDoubt(run, ending, doubt);
-  const { title = strings.outcome, phrases, focus, result } = ending;
+  const { title = strings.outcome, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
   return {
     ...end,
-    ...withLastFaults(run, inRow(ending, tellUntested(run))),
+    ...withLastFaults(run, joined([ending.text, tellUntested(run)])),
     brief: shortened(briefOf(run, ending)),
-    title,
-    phrases,
+    title: String(title),
     focus,
     result,
     weight: told?.isKey ? 'key' : 'turn',
@@ -114,46 +96,64 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   };
 }
 
+function* ofBrokenClaim(run: Simulation, broken: Verdict, told: OutcomeTelling | undefined): Pieces<Ending> {
+  const main = told?.result === 'allowed' ? told : { text: ofBroken(run) };
+  // After an edit, the protocol's harm need not be the one that breaks the claim.
+  const finding = main === told && originOf(run).isEdited ? ofBroken(run) : '';
+  const isNews = finding !== '' && addsData(run, findingOf(run, broken), main.text);
+  const harm = firstThatFits(run, [main.text, isNews ? finding : ''], [main.text]);
+  const loss = yield* lossBeside(run, yield* originalRun(run));
+  const more = loss?.kind === 'work' && !alreadySays(main.text, loss.fact) ? [loss.fact, loss.comparison] : [];
+  const note = (yield* findAssumptionNotes(run)).get(broken.claim);
+  const dated = datedFinding(run, broken);
+  const first = firstSentences(dated, 1);
+  // A finding of two sentences leaves no room to say that a claim is broken.
+  const start = main === told || areSameWords(first, dated) ? main.text : dated;
+  const brief = note ? joined([strings.isBroken(first), note]) : firstSentences(joined([start, finding && dated]), 2);
+  return { ...main, brief, text: firstThatFits(run, [harm, note, ...more], [harm, note]), result: 'broken' };
+}
+
 /** A finding that names no other process or value than the protocol's sentence only says it again. */
-function addsData(run: Simulation, finding: string, said: string): boolean {
-  const dataIn = (text: string) => [...processesIn(run, text), ...valuesIn(run, text)];
-  return dataIn(finding).some((one) => !dataIn(said).includes(one));
+function addsData(run: Simulation, finding: string, sentence: Words): boolean {
+  const dataIn = (labels: readonly string[]) => [...processesIn(run, labels), ...valuesIn(run, labels)];
+  const known = dataIn(asSaid(sentence).data);
+  return dataIn([finding]).some((one) => !known.includes(one));
 }
 
 function withDoubt(run: Simulation, ending: Ending, doubt: Doubt): Ending {
   const [first, more] = [1, 2].map((count) => firstSentences(ending.text, count));
   // `withLastFaults` tells a request that has missed its condition.
   const last = doubt.kind === 'undone' && tellUnmade(run) ? '' : doubt.text;
-  const words = firstThatFits(run, [ending, last], [more, last], [first, last], [doubt.text]);
-  return { ...ending, ...words, brief: joined([more, doubt.text]), result: 'open' };
+  const text = firstThatFits(run, [ending.text, last], [more, last], [first, last], [doubt.text]);
+  return { ...ending, text, brief: joined([more, doubt.text]), result: 'open' };
 }
 
 /** A goal, a changed rule or a limit adds what must not be left out. */
-function briefOf(run: Simulation, { text, brief = firstSentences(text, 2) }: Ending): string {
+function briefOf(run: Simulation, { text, brief = firstSentences(text, 2) }: Ending): Words {
   const isPlain = !hasGoal(run) && statedMatches(run).length === 0 && run.scenario.rules === undefined && !run.overflow;
   return isPlain ? brief : joined([text, tellUntested(run)]);
 }
 
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
-function* withLoss(account: Account, cause: string): Pieces<Ending> {
+function* withLoss(account: Account, cause: Words): Pieces<Ending> {
   const { run } = account;
   const ending = ofAccount(account, cause);
   const original = yield* originalRun(run);
   const loss = yield* lossBeside(run, original);
   if (loss === undefined) {
     if (ending.result !== 'fine' || original === run) return ending;
-    return original ? ending : { ...ending, ...inRow(ending, notCompared), result: 'open' };
+    return original ? ending : { ...ending, text: joined([ending.text, notCompared]), result: 'open' };
   }
   const { kind, fact, comparison } = loss;
-  if (kind === 'cost') return { ...ending, ...inRow(fact || ending, comparison), result: 'allowed' };
+  if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
-  const harm = account.told?.result === 'allowed' && !account.told.text.includes(fact) ? account.told.text : '';
+  const harm = account.told?.result === 'allowed' && !alreadySays(account.told.text, fact) ? account.told.text : '';
   const job = firstUndone(entries);
   // No fault is named, since the original does the work despite it.
   const why = job?.status === 'waiting' && job.process ? waitAt(run, job.process, run.reached)?.text : job?.reason;
   const then = tellLater(account, entries);
   const words = firstThatFits(run, [harm, fact, then, why, comparison], [harm, fact, then, comparison]);
-  return { ...words, phrases: { fault: fact.slice(0, -1) }, result: 'broken' };
+  return { text: withHarm(words, fact), result: 'broken' };
 }
 
 /** A run that reaches its goal has done its work. Only a broken claim changes that colour. */
@@ -163,31 +163,31 @@ function withGoal(run: Simulation, ending: Ending): Ending {
   if (success !== undefined) {
     const event = reachingSentence(run, success);
     const reached = firstThatFits(run, [tellMatch(run, success, true, event)], [tellMatch(run, success, true)]);
-    if (result === 'broken') return { ...ending, ...inRow(reached, ending) };
+    if (result === 'broken') return { ...ending, text: joined([reached, ending.text]) };
     const safe = countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '';
-    const damage = result === 'allowed' && !endsHeld(run) ? ending : safe;
-    return { ...firstThatFits(run, [reached, damage], [reached, safe]), result: 'fine' };
+    const damage = result === 'allowed' && !endsHeld(run) ? uncoloured(ending.text) : safe;
+    return { text: firstThatFits(run, [reached, damage], [reached, safe]), result: 'fine' };
   }
   if (hasGoal(run))
     return {
       ...ending,
-      ...inRow(misfitOf(run.protocol) ? strings.notJudged : strings.notReached, ending),
+      text: joined([misfitOf(run.protocol) ? strings.notJudged : strings.notReached, ending.text]),
       result: result === 'fine' ? 'open' : result,
     };
   const seen = statedMatches(run).map((one) => tellMatch(run, one, true));
-  return { ...ending, ...firstThatFits(run, [ending, ...seen], [ending]) };
+  return { ...ending, text: firstThatFits(run, [ending.text, ...seen], [ending.text]) };
 }
 
 /** A protocol can make the colour worse than the account's, never better. */
-function ofAccount(account: Account, why: string): Ending {
+function ofAccount(account: Account, why: Words): Ending {
   const { run, told, status, later } = account;
   const entries = account.entries.filter((one) => one.status === status);
   const amount = tellEntries(entries);
   if (told?.result === 'allowed') {
-    const rest = status === 'short' && !told.text.includes(amount) ? [amount, why] : [];
-    const words = firstThatFits(run, [told, ...rest], [told, rest[0]], [told]);
+    const rest = status === 'short' && !alreadySays(told.text, amount) ? [amount, why] : [];
+    const text = firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]);
     const breaksLater = account.ahead !== undefined && firstBroken(account.ahead) !== undefined;
-    return { ...told, ...words, brief: words.text, result: 'allowed', breaksLater };
+    return { ...told, text, brief: text, result: 'allowed', breaksLater };
   }
   if (status !== 'done') {
     const then = tellLater(account, entries);
@@ -201,11 +201,11 @@ function ofAccount(account: Account, why: string): Ending {
       [amount, then, safe],
       [amount, safe],
     );
-    if (status === 'pending') return { ...words, result: 'open' };
+    if (status === 'pending') return { text: words, result: 'open' };
     // A picture of missing messages shows why the work is undone.
     const focus = told?.focus?.missing && told.focus;
     const brief = joined([amount, why || then, tellUnsent(entries)]);
-    return { ...words, brief, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
+    return { text: withHarm(words, amount), brief, focus, result: 'allowed' };
   }
   if (told === undefined) {
     const { text, result } = ofClaims(run);
@@ -217,23 +217,25 @@ function ofAccount(account: Account, why: string): Ending {
   }
   const then = told.result === 'open' && later !== undefined ? toldOutcome(later) : undefined;
   if (then === undefined || then.result === 'open') return { ...told, result: told.result };
-  return { ...told, ...firstThatFits(run, [told, work.decidedLater(then.text)], [told]), result: 'open' };
+  const afterwards = work.decidedLater(uncoloured(then.text));
+  return { ...told, text: firstThatFits(run, [told.text, afterwards], [told.text]), result: 'open' };
+}
+
+/** Colours the sentence `harm`, which is one of `words`. */
+function withHarm(words: Words, harm: Words): Words {
+  return withPhrases(words, { fault: withoutStop(asSaid(harm)) });
 }
 
 /** Adds the faults that no earlier moment can tell: those at the very end or after it, and on messages never sent. */
-function withLastFaults(run: Simulation, ending: Worded): Pick<Moment, 'text' | 'whole' | 'faults'> {
+function withLastFaults(run: Simulation, ending: Words): Worded & Pick<Moment, 'faults'> {
   const occurrences = faultOccurrencesAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
   const late = run.scenario.faults.flatMap((fault, index) =>
     (dueOf(fault) ?? 0) > run.reached && !aimedAt(fault) ? [index] : [],
   );
   const after = joined([late.length > 0 && world.faultsAfterEnd(late.length), tellUnmade(run)]);
   const brief = occurrences.length > 0 ? world.faultsDoNotAct(occurrences.length) : '';
-  const { text, whole } = firstThatFits(
-    run,
-    [ending, tellOccurrences(run, occurrences), after],
-    [ending, brief, after],
-  );
-  return { text: shortened(text), whole, faults: [...faultsOf(run, occurrences), ...late] };
+  const words = firstThatFits(run, [ending, tellOccurrences(run, occurrences), after], [ending, brief, after]);
+  return { ...worded(shortened(words)), faults: [...faultsOf(run, occurrences), ...late] };
 }
 
 function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
@@ -241,17 +243,17 @@ function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
 }
 
 /** Code of one's own has only its findings to tell the end, so a second one is added. */
-function ofBroken(run: Simulation): string {
+function ofBroken(run: Simulation): Words {
   const { protocol } = run;
   const findings = shownClaims(run).flatMap(({ verdict, standing }) =>
     verdict.holds === false && standing !== 'inapplicable' ? datedFinding(run, verdict) : [],
   );
   const [first = '', second] = findings;
   if (second === undefined || isNarrated(protocol)) return strings.isBroken(shortened(first));
-  return shortened(strings.areBroken(findings.length, first.replace(/\.$/, ''), second));
+  return shortened(strings.areBroken(findings.length, withoutStop(first), second));
 }
 
-function ofClaims(simulation: Simulation): Pick<Outcome, 'text' | 'result'> {
+function ofClaims(simulation: Simulation): Pick<Ending, 'text' | 'result'> {
   const claims = checkedClaims(simulation);
   if (claims.length === 0) return { text: strings.nothingChecked, result: 'open' };
   const open = countOf(claims, 'awaited', 'inapplicable');

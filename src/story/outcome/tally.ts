@@ -1,5 +1,6 @@
 /** What a finished run comes to, item by item: broken claims, work, and the protocol's results. */
 
+import { alreadySays } from '#say';
 import * as strings from '#strings/closing.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { firstSentences, timeText } from '../../core/base/words.ts';
@@ -9,6 +10,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { amountText } from '../../core/sim/protocol/amount-text.ts';
 import type { Job, RunResult } from '../../core/sim/protocol/work.ts';
 import { resultsOf } from '../effects/measures.ts';
+import { aboutOf } from '../moments/about.ts';
 import { nameOf, withNames } from '../names.ts';
 import { countOf, shownClaims } from '../standing.ts';
 import { type Entry, plannedAccountOf } from './account.ts';
@@ -60,7 +62,7 @@ export function* tallyOf(run: Simulation, outcome: Outcome): Pieces<readonly Tal
   const { entries } = yield* plannedAccountOf(run);
   const work = (wanted: (entry: Entry) => boolean) => entries.filter(wanted).map((entry) => workItem(run, entry));
   const results = resultsOf(run).map((result) => ({ result, item: resultItem(run, result, outcome) }));
-  const named = results.filter(({ item }) => item.isHarm || isIn(withNames(run, outcome.text), item.value));
+  const named = results.filter(({ item, result }) => item.isHarm || isNamed(run, outcome, result));
   // Beside damage, results and services that it has not touched would only confuse.
   const more = hasGoneWrong(outcome) ? [] : results.filter((one) => 'value' in one.result && !named.includes(one));
   // A tick for work that is done would hide that it was done wrongly.
@@ -81,9 +83,15 @@ export function hasGoneWrong({ result }: Outcome): boolean {
   return result === 'allowed' || result === 'broken';
 }
 
-/** It only ranks results. A small number is in many sentences by chance. */
-function isIn(sentence: string, value: string): boolean {
-  return value.length > 1 && ` ${sentence} `.replace(/[.,:] /g, ' ').includes(` ${value} `);
+/** Whether the result's value was put into the outcome's sentence. A single digit is in many by chance. */
+function isNamed(run: Simulation, outcome: Outcome, result: RunResult): boolean {
+  const { processes, values } = aboutOf(run, outcome);
+  const value = textOf(result);
+  return value.length > 1 && (alreadySays(outcome.said, value) || [...processes, ...values].includes(value));
+}
+
+function textOf(result: RunResult): string {
+  return 'value' in result ? (result.text ?? amountText(result.value, result.unit)) : result.text;
 }
 
 const MARKS = { done: 'good', pending: 'open', short: 'bad' } as const;
@@ -123,7 +131,6 @@ function fateOf({ status, operation, isUnsent }: OperationJob): string {
 
 function resultItem(run: Simulation, result: RunResult, outcome: Outcome) {
   const isNumber = 'value' in result;
-  const value = isNumber ? (result.text ?? amountText(result.value, result.unit)) : result.text;
   const harm = isNumber
     ? result.cost?.kind === 'harm' &&
       !result.cost.isLessWorse &&
@@ -131,5 +138,5 @@ function resultItem(run: Simulation, result: RunResult, outcome: Outcome) {
       result.value >= (result.cost.from ?? 0)
     : (result.harm ?? 0) > 0;
   const isHarm = harm && hasGoneWrong(outcome);
-  return { kind: 'result', text: withNames(run, result.name), value: withNames(run, value), isHarm } as const;
+  return { kind: 'result', text: withNames(run, result.name), value: withNames(run, textOf(result)), isHarm } as const;
 }

@@ -1,4 +1,5 @@
 /** Sentences on work that is not done: how much, for how long, and what it waits for. */
+import { areSameWords, type Words } from '#say';
 import * as strings from '#strings/work.ts';
 import { joined, roundedLength } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
@@ -8,20 +9,20 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import type { Wait } from '../../core/sim/protocol/work.ts';
 import { type Account, type Entry, lastDoneAt } from './account.ts';
 
-export function tellEntries(entries: readonly Entry[]): string {
+export function tellEntries(entries: readonly Entry[]): Words {
   return joined(entries.map(({ work, tally }) => work.tell(tally)));
 }
 
 /** Leaves out the work whose own sentence counts them. */
-export function tellUnsent(entries: readonly Entry[]): string {
+export function tellUnsent(entries: readonly Entry[]): Words {
   const count = entries
-    .filter(({ work, tally }) => work.tell(tally) === work.tell({ ...tally, unsent: 0 }))
+    .filter(({ work, tally }) => areSameWords(work.tell(tally), work.tell({ ...tally, unsent: 0 })))
     .reduce((sum, { tally }) => sum + tally.unsent, 0);
   return count > 0 ? strings.neverSent(count) : '';
 }
 
 /** What running on has shown about the jobs that wait at the end. */
-export function tellLater(account: Account, entries: readonly Entry[]): string {
+export function tellLater(account: Account, entries: readonly Entry[]): Words {
   const { run, later } = account;
   if (later === undefined || entries.every(({ tally }) => tally.waiting === 0)) return '';
   const waiting = entries.flatMap(({ jobs }) =>
@@ -38,14 +39,14 @@ export function tellLater(account: Account, entries: readonly Entry[]): string {
 }
 
 /** What the process waits for, or else all that is out of order. */
-export function tellHindrance(run: Simulation, process: ProcessId | undefined, at: TrueTime): string {
+export function tellHindrance(run: Simulation, process: ProcessId | undefined, at: TrueTime): Words {
   const world = passingWorld(run, at);
   const own = process && (tellObstacles(world, undefined, [process]) || tellWait(run, process, at));
   return own || joined([tellObstacles(world, undefined, run.scenario.processes), tellWorstCut(world)]);
 }
 
 /** What a process that is up waits for, and which of the processes that it needs are down or out of reach. */
-export function tellWait(run: Simulation, process: ProcessId, at: TrueTime): string | undefined {
+export function tellWait(run: Simulation, process: ProcessId, at: TrueTime): Words | undefined {
   const wait = waitAt(run, process, at);
   return wait && joined([wait.text, tellObstacles(passingWorld(run, at), wait.via ?? process, wait.needs ?? [])]);
 }

@@ -1,4 +1,5 @@
 /** The requests that a finished run has not sent, each with its reason. */
+import type { Words } from '#say';
 import * as strings from '#strings/world.ts';
 import { memoize } from '../../core/base/memoize.ts';
 import { timeText } from '../../core/base/words.ts';
@@ -15,7 +16,7 @@ export interface Unsent {
   /** Its index in the workload. */
   readonly entry: number;
   readonly request: Request;
-  readonly reason: string;
+  readonly reason: Words;
 }
 
 /** Single requests only. A gallery run's own count only if an edit has taken their condition or their role away. */
@@ -29,7 +30,7 @@ function findUnsent(run: Simulation): readonly Unsent[] {
   return run.scenario.workload.flatMap((request, entry) => {
     if (!('at' in request.when)) return [];
     const { client, op, key, when } = request;
-    const found = (reason: string | undefined) => (reason ? { entry, request, reason } : []);
+    const found = (reason: Words | undefined) => (reason ? { entry, request, reason } : []);
     const isOwn = gallery === undefined || ownRequests.includes(request);
     const due = dueOf(request);
     if (due === undefined) return found(strings.eventNeverComes);
@@ -58,14 +59,14 @@ function isSentAtOnce({ scenario, trace }: Simulation, request: Request): boolea
   return begun.length >= due.length;
 }
 
-function whyForgotten(request: Request, at: number): string {
+function whyForgotten(request: Request, at: number): Words {
   return at > timesOf(request)[0]
     ? strings.crashesFirst(request.client)
     : strings.isDownAt(request.client, timeText(at));
 }
 
 /** undefined: nothing holds the client up, so it has taken the request without recording an operation. */
-function whyWaiting(run: Simulation, { client }: Request, isBusy: boolean): string | undefined {
+function whyWaiting(run: Simulation, { client }: Request, isBusy: boolean): Words | undefined {
   const status = passingWorld(run, run.reached).processes.find(({ id }) => id === client)?.status;
   if (status === 'paused') return strings.isPausedToTheEnd(client);
   return isBusy ? strings.isBusyToTheEnd(client) : undefined;

@@ -42,7 +42,7 @@ function tellDecision({ now }: Alignment, { side, event }: Point): string | unde
   const handler = handlerOf(side.run.trace, event);
   const own = side === now ? handler : side.peer(handler);
   const told = own !== undefined && own >= 0 && tellDifference(now.run, own) && momentOfEvent(now.run, own);
-  return told ? atTime(timeText(told.at), told.text) : undefined;
+  return told ? atTime(timeText(told.at), String(told.text)) : undefined;
 }
 
 /** A timer that takes another time. */

@@ -147,7 +147,7 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
   const { fault, now, other } = search;
   const { run } = now;
   const { trace } = run;
-  const message = messageOf(run, send);
+  const message = String(messageOf(run, send));
   const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
   const fate = fateOf(trace, send);
   const hit = (text: string, last = fate): Hit => ({
@@ -167,7 +167,7 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     return { ...hit(joined([strings.arrivesAgain(timeText(at), message), then]), copy), at };
   }
   if (fate === undefined) return hit(strings.arrivesAfterEnd(message));
-  if (trace.kind(fate) === 'lost') return hit(tellLost(run, fate));
+  if (trace.kind(fate) === 'lost') return hit(String(tellLost(run, fate)));
   const time = timeText(trace.at(fate));
   if (fault.kind === 'drop' && trace.streams) return hit(strings.isRetransmitted(message, time));
   if (trace.streams && trace.copy(fate) > 1)
@@ -204,7 +204,7 @@ function ofLosses(search: Search): Hit | undefined {
   if (chosen === undefined) return undefined;
   const send = trace.cause(chosen);
   return {
-    text: tellLost(run, chosen),
+    text: String(tellLost(run, chosen)),
     events: [send, chosen],
     at: trace.at(chosen),
     isOnWay: losses.some((id) => isOnWay(search, trace.cause(id))),
@@ -238,7 +238,7 @@ function ofLateMessage(search: Search): Hit | undefined {
   )
     return undefined;
   const before = timeText(at);
-  const message = messageOf(now.run, send);
+  const message = String(messageOf(now.run, send));
   const text =
     fault.kind === 'pause'
       ? arrival

@@ -1,5 +1,6 @@
 /** Messages and timers in the words of the picture. */
 
+import type { Words } from '#say';
 import * as work from '#strings/work.ts';
 import * as strings from '#strings/world.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
@@ -18,7 +19,7 @@ export function captionOf({ trace, protocol, scenario }: Simulation, send: Event
 }
 
 /** `“vote?” from S1 to S2`. */
-export function messageOf(run: Simulation, send: EventId): string {
+export function messageOf(run: Simulation, send: EventId): Words {
   const { from, to } = endsOf(run.trace, send);
   return strings.message(captionOf(run, send), from, to);
 }
@@ -33,7 +34,7 @@ export function timerWords({ protocol }: Simulation, timer: string): string {
   return protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
 }
 
-export function tellLost(run: Simulation, lost: EventId): string {
+export function tellLost(run: Simulation, lost: EventId): Words {
   const { trace } = run;
   const time = timeText(trace.at(lost));
   const message = messageOf(run, trace.cause(lost));

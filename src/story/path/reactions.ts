@@ -63,7 +63,7 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
   const process = trace.lanes[trace.lane(event)] ?? '';
   const plain = (text: string, weight: Weight = 'detail') => ({ ...point, text, weight });
   if (side !== alignment.now) return undefined;
-  if (kind === 'lost') return plain(tellLost(run, event), 'turn');
+  if (kind === 'lost') return plain(String(tellLost(run, event)), 'turn');
   if (kind === 'send') {
     const peer = side.likeness(event) === 'changed' ? side.peer(event) : undefined;
     const other = alignment.other.run;

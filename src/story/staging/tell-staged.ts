@@ -1,5 +1,6 @@
 /** Sentences on what a role, a condition or a kind of message has come to in a run. */
 
+import type { Words } from '#say';
 import * as strings from '#strings/world.ts';
 import { abridged, joined, timeText } from '../../core/base/words.ts';
 import type { Fault } from '../../core/model/scenario.ts';
@@ -11,7 +12,7 @@ import { endsOf, fateOf } from '../find-messages.ts';
 import { captionOf } from '../path/message-words.ts';
 
 /** For a finished run. undefined: the line is plain, or has found its target. */
-export function whyNotStaged({ reached }: Simulation, one: Line): string | undefined {
+export function whyNotStaged({ reached }: Simulation, one: Line): Words | undefined {
   if (one.staged === undefined) return undefined;
   const { line, condition = '', missing, isHit } = one.staged;
   const due = dueOf(one);
@@ -23,7 +24,7 @@ export function whyNotStaged({ reached }: Simulation, one: Line): string | undef
 }
 
 /** The first request that was not made, and why; empty if all were. */
-export function tellUnmade(run: Simulation): string {
+export function tellUnmade(run: Simulation): Words {
   const request = run.scenario.workload.find((one) => whyNotStaged(run, one));
   return request ? joined([strings.requestIsNotMade(request.client, request.op), whyNotStaged(run, request)]) : '';
 }
@@ -44,7 +45,7 @@ export function unsentBy({ trace }: Pick<Simulation, 'trace'>, fault: Fault): re
   return sends;
 }
 
-export function tellUnsent(run: Simulation, fault: Fault): string | undefined {
+export function tellUnsent(run: Simulation, fault: Fault): Words | undefined {
   const sends = unsentBy(run, fault).map((id) => ({ caption: captionOf(run, id), ...endsOf(run.trace, id) }));
   const [first] = sends;
   const receivers = new Set(sends.filter(({ caption }) => caption === first?.caption).map(({ to }) => to));

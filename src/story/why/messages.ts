@@ -1,4 +1,5 @@
 /** Why one message may be lost, late or duplicated. */
+import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { timeText } from '../../core/base/words.ts';
@@ -16,7 +17,7 @@ export function tellMadeUp(
   send: EventId,
   kind: 'drop' | 'delay',
   needs: readonly Need[],
-): string | undefined {
+): Words | undefined {
   const { trace } = run;
   const [arrival] = arrivalsOf(trace, send);
   const byOthers = isRoutine(run, send) ? undefined : needs.map((need) => tellOthers(trace, send, need)).find(Boolean);
@@ -27,7 +28,7 @@ export function tellMadeUp(
 }
 
 /** The message is a request to many, or an answer to one, and enough other answers of one type arrive before it. */
-function tellOthers(trace: Trace, send: EventId, { among, count, by = among, noun, rule }: Need): string | undefined {
+function tellOthers(trace: Trace, send: EventId, { among, count, by = among, noun, rule }: Need): Words | undefined {
   const trigger = triggerOf(trace, send);
   const roundOf = (request: EventId) => sendsOf(trace, request).filter((id) => trace.word(id) === trace.word(request));
   const isAnswer = roundOf(send).length === 1 && trigger !== undefined && trace.from(trigger) === trace.to(send);
@@ -45,7 +46,7 @@ function tellOthers(trace: Trace, send: EventId, { among, count, by = among, nou
 }
 
 /** The same message arrives in its place, or the next of a routine. A client may ask another server. */
-export function tellRepeat(run: Simulation, send: EventId, since = 0): string | undefined {
+export function tellRepeat(run: Simulation, send: EventId, since = 0): Words | undefined {
   const { trace } = run;
   const [own] = arrivalsOf(trace, send);
   if (trace.streams && own !== undefined)
@@ -73,7 +74,7 @@ export function tellRepeat(run: Simulation, send: EventId, since = 0): string | 
 }
 
 /** Its sender sends nothing of this type later, and so nothing that could stand in for it. */
-export function tellNoRepeat(run: Simulation, send: EventId): string | undefined {
+export function tellNoRepeat(run: Simulation, send: EventId): Words | undefined {
   const { trace } = run;
   const isRepeat = (id: EventId) =>
     trace.at(id) > trace.at(send) && trace.from(id) === trace.from(send) && trace.word(id) === trace.word(send);
@@ -83,7 +84,7 @@ export function tellNoRepeat(run: Simulation, send: EventId): string | undefined
   return strings.isNotRepeated(from, captionOf(run, send), to);
 }
 
-export function tellCopy(run: Simulation, send: EventId): string | undefined {
+export function tellCopy(run: Simulation, send: EventId): Words | undefined {
   const { trace } = run;
   const { to } = endsOf(trace, send);
   const [first, copy, ...more] = arrivalsOf(trace, send);

@@ -1,4 +1,5 @@
 /** Counts the processes that an outage leaves, against those that the protocol needs. */
+import { areSameWords, type Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../core/base/words.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
@@ -15,7 +16,7 @@ export function tellShortage(
   { trace }: Simulation,
   periods: readonly Period[],
   needs: readonly Need[],
-): string | undefined {
+): Words | undefined {
   const start = periods[0]?.from ?? Infinity;
   const losses = eventsOfKind(trace, 'lost').filter((id) => trace.at(id) >= start);
   const hindered = new Set(losses.flatMap((id) => [trace.lanes[trace.from(id)], trace.lanes[trace.to(id)]]));
@@ -27,7 +28,7 @@ export function tellShortage(
       const lack = lacks[index];
       if (!lack || !usual || lackIn(usual, need) || hasOneWayCut(world)) return [];
       const end = periods.find((_, later) => later > index && !lacks[later]);
-      const change = periods.find((_, later) => later > index && lacks[later] !== lack);
+      const change = periods.find((_, later) => later > index && !areSameWords(lacks[later], lack));
       const length = (end?.from ?? Number.MAX_SAFE_INTEGER) - from;
       const time = timeText(from);
       if (change !== end || lacks[index - 1]) return { length, text: strings.lacksAt(time, lack, need.rule) };
@@ -40,7 +41,7 @@ export function tellShortage(
   return shortages.sort((a, b) => b.length - a.length)[0]?.text;
 }
 
-function lackIn(world: World, { among, count, by, noun }: Need): string | undefined {
+function lackIn(world: World, { among, count, by, noun }: Need): Words | undefined {
   const running = withStatus(world, 'up', among);
   const all = among.length;
   const except = (ids: readonly ProcessId[]) => among.filter((id) => !ids.includes(id));
@@ -61,7 +62,7 @@ function lackIn(world: World, { among, count, by, noun }: Need): string | undefi
 }
 
 /** The fewest that are left while the outages last, if every need is met all that time. */
-export function tellEnough(periods: readonly Period[], needs: readonly Need[]): string | undefined {
+export function tellEnough(periods: readonly Period[], needs: readonly Need[]): Words | undefined {
   const inForce = periods.flatMap(({ world, usual }) => (usual ? { world, usual } : []));
   const size = (world: World, need: Need) => remainderIn(world, need).group.length;
   if (inForce.some(({ world }) => hasOneWayCut(world) || needs.some((need) => size(world, need) < need.count)))
@@ -91,7 +92,7 @@ export function hitsLeader({ protocol }: Simulation, [first]: readonly Period[],
 
 interface Remainder {
   readonly group: readonly ProcessId[];
-  readonly text: string;
+  readonly text: Words;
 }
 
 function remainderIn(world: World, { among, count, by, noun, rule }: Need): Remainder {

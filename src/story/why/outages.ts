@@ -1,4 +1,5 @@
 /** Crashes, pauses and cuts: when they are in force, and how the run gets past them. */
+import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../core/base/words.ts';
 import type { Fault, TrueTime } from '../../core/model/scenario.ts';
@@ -43,7 +44,7 @@ export function tellRecovery(
   periods: readonly Period[],
   all: readonly Recovery[],
   others: readonly Recovery[],
-): string | undefined {
+): Words | undefined {
   const start = periods[0]?.from ?? 0;
   const [first, ...more] = all.filter(({ at, process, without }) => {
     const { world, usual } = periods.findLast(({ from }) => from <= at) ?? {};
@@ -56,7 +57,7 @@ export function tellRecovery(
 }
 
 /** In both runs, nothing is sent to or done by what the outage stops. */
-export function tellIdle(run: Simulation, before: Simulation, fault: Fault): string | undefined {
+export function tellIdle(run: Simulation, before: Simulation, fault: Fault): Words | undefined {
   const links = linksCutBy(fault, run.trace.lanes);
   const stopped = fault.kind === 'crash' || fault.kind === 'pause' ? fault.process : undefined;
   const isUsed = ({ trace, reached }: Simulation) => {
@@ -91,7 +92,7 @@ export function tellIdle(run: Simulation, before: Simulation, fault: Fault): str
 }
 
 /** What waited for a paused process is handled, or the first message that was lost is sent again. */
-export function tellCatchUp(run: Simulation, fault: Fault): string | undefined {
+export function tellCatchUp(run: Simulation, fault: Fault): Words | undefined {
   const { trace, reached } = run;
   if (fault.kind !== 'pause') {
     const lost = eventsOfKind(trace, 'lost')

@@ -1,4 +1,5 @@
 /** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
+import { Said } from '#say';
 import * as strings from '#strings/why.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Fault, FaultKind, TrueTime } from '../../core/model/scenario.ts';
@@ -31,7 +32,7 @@ export function whyOf(
 ): Reason | undefined {
   for (const why of reasonsFor(run, before, faults)) {
     if (!why) continue;
-    const reason: Reason = typeof why === 'string' ? { text: why, isTolerated: true } : why;
+    const reason: Reason = typeof why === 'string' || why instanceof Said ? { text: why, isTolerated: true } : why;
     if (reason.isTolerated === (isTolerated ?? reason.isTolerated) && !(isWorse && reason.isOnlyIfHarmless))
       return reason;
   }

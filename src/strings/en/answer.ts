@@ -1,5 +1,7 @@
 /** The result of an edit: its rows, and the names of faults. */
+
 import { list } from '../language.ts';
+import { say } from '../say.ts';
 
 export const quoted = (words: string) => `“${words}”`;
 export const holds = 'holds';
@@ -27,13 +29,13 @@ export const missingRuleIsCause = 'The cause is the rule that is left out.';
 export const betweenChanges = '; ';
 export const beforeVerdict = ' – ';
 export const wasLucky = 'This run was lucky.';
-export const wasNotDone = (name: string) => `The action “${name}” never happens.`;
-export const wasNotSent = (client: string, operation: string) => `${client} never sends “${operation}”.`;
+export const wasNotDone = (name: string) => say`The action “${name}” never happens.`;
+export const wasNotSent = (client: string, operation: string) => say`${client} never sends “${operation}”.`;
 export const findUnlucky = 'Find an unlucky run';
-export const lacksRule = (rule: string) => `It leaves out a rule: “${rule}”`;
+export const lacksRule = (rule: string) => say`It leaves out a rule: “${rule}”`;
 export const areSplitOff = (names: readonly string[], count: number) =>
   `${list(names)} ${count === 1 ? 'is' : 'are'} split off`;
-export const hasFlaws = (flaws: readonly string[]) => `It has the flaws ${list(flaws)}.`;
+export const hasFlaws = (flaws: readonly string[]) => say`It has the flaws ${list(flaws)}.`;
 export const hidesThisFlaw = (flaw: string) => `This only hides the flaw “${flaw}”.`;
 export const isStillLucky = 'As before the edit, the run is only lucky.';
 export const beforeThisEdit = (value: string) => `Before this edit: ${value}.`;

@@ -1,4 +1,5 @@
 /** What Lamport clocks and vector clocks share. */
+import { say, type Words } from '../say.ts';
 
 export const localStep = 'Local step';
 export const sendTo = (process: string) => `Send to ${process}`;
@@ -12,23 +13,23 @@ export const vector = 'vector';
 export const carries = (stamp: string) => `carries ${stamp}`;
 
 export const lostTitle = 'A message is lost';
-export const lostAtCrashed = (stamp: string, from: string, to: string) =>
-  `The message with ${stamp} from ${from} is lost, because ${to} is down.`;
-export const lostAndStays = (stamp: string, from: string, to: string, clock: string) =>
-  `The message with ${stamp} from ${from} is lost, so ${to} stays at ${clock}.`;
+export const lostAtCrashed = (stamp: Words, from: string, to: string) =>
+  say`The message with ${stamp} from ${from} is lost, because ${to} is down.`;
+export const lostAndStays = (stamp: Words, from: string, to: string, clock: string) =>
+  say`The message with ${stamp} from ${from} is lost, so ${to} stays at ${clock}.`;
 export const restartTitle = (process: string) => `${process} restarts`;
 export const keepsClock = (process: string, clock: string) =>
-  `${process} restarts. Its disk has kept ${clock}, so its clock does not go back.`;
+  say`${process} restarts. Its disk has kept ${clock}, so its clock does not go back.`;
 export const forgetsClock = (process: string, clock: string, before: string) =>
-  `${process} restarts at ${clock}. It has forgotten that it had counted to ${before}.`;
+  say`${process} restarts at ${clock}. It has forgotten that it had counted to ${before}.`;
 export const wrongOrder = (cause: string, stamp: string, process: string) =>
-  `${process} gives an event the timestamp ${stamp}, although one that happened before it already had ${cause}.`;
+  say`${process} gives an event the timestamp ${stamp}, although one that happened before it already had ${cause}.`;
 export const nobodyCounts = 'At the end, no process counts events.';
 export const finalClock = (process: string) => `The final clock of ${process}`;
 export const misorderedEvents = 'The number of timestamps that fail to exceed a direct cause';
 export const noEvents = 'There are no events yet. Press a lane of the timeline, or drag from one lane to another.';
 export const setBack = (process: string, stamp: string, earlier: string) =>
-  `${process} lost its clock in a crash. So its new event gets ${stamp}, although an earlier event already had ${earlier}.`;
+  say`${process} lost its clock in a crash. So its new event gets ${stamp}, although an earlier event already had ${earlier}.`;
 export const countsAgain = 'Clock went back';
 export const beforeCrash = 'Before the crash';
 

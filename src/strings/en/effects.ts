@@ -1,9 +1,10 @@
 /** What a fault or another edit changes. */
+import { say, type Words } from '../say.ts';
 
 export const nobodyReacts = 'No process sends or decides anything differently.';
 export const noClaimBreaks = 'No claim breaks.';
 export const anotherBreaks = 'Another claim breaks either way.';
-export const withoutIt = (text: string) => `Without it: ${text}`;
+export const withoutIt = (text: Words) => say`Without it: ${text}`;
 export const harmAnyway = 'The run goes wrong without it too.';
 export const notComputed = 'Its effect was not computed, because the run is too long or its code too slow.';
 
@@ -27,7 +28,7 @@ export const noTraffic = 'No message crosses those links in that time.';
 export const outOfService = 'A new request would get no answer.';
 export const avoidsDamage = 'It hides what goes wrong in this run.';
 export const lessUndone = 'Less work stays undone.';
-export const savesClaim = (finding: string) => `Without it, a claim would break like this: “${finding}”`;
+export const savesClaim = (finding: Words) => say`Without it, a claim would break like this: “${finding}”`;
 
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 
@@ -60,13 +61,13 @@ export const hitsOtherMessage = (words: string, usual: string) =>
   `Another fault now hits “${words}” instead of “${usual}”.`;
 export const breaksEarlier = 'The claim is already broken when this fault acts.';
 export const workIsDoneEarlier = (time: string) => `The planned work is done at ${time}, before this fault acts.`;
-export const beforeTheEdit = (text: string) => `Before the edit: ${text}`;
+export const beforeTheEdit = (text: Words) => say`Before the edit: ${text}`;
 export const wentWrongBefore = 'The run went wrong before the edit too.';
 export const lostAtCrashedAnyway = (process: string) => `The message is lost either way, because ${process} is down.`;
 export const lostOnCutAnyway = 'The message is lost either way, because its link is cut.';
 export const droppedAnyway = 'Another fault already drops this message.';
-export const didNothing = (reason: string) => `The fault did nothing. ${reason}`;
-export const didNoHarm = (reason: string) => `With the fault: ${reason}`;
+export const didNothing = (reason: Words) => say`The fault did nothing. ${reason}`;
+export const didNoHarm = (reason: Words) => say`With the fault: ${reason}`;
 export const requestsAreDoneEarlier = (time: string) =>
   `The last request is answered at ${time}, before this fault acts.`;
 export const sameOutcomeWithout = 'The outcome is the same without this edit.';

@@ -14,7 +14,6 @@ export const writeALesson = 'Write a lesson';
 export const newAlgorithm = 'New algorithm';
 export const importALog = 'Import a log or a diagram';
 
-export const lesson = 'Lesson';
 export const lessons = 'Lessons';
 export const firstSteps = 'First steps';
 export const goingDeeper = 'Going deeper';

@@ -1,4 +1,5 @@
 /** What the renderer of scenes writes into every figure. */
+import { say, type Words } from '../say.ts';
 
 export const crashed = 'crashed';
 export const restarted = 'restarts';
@@ -52,13 +53,13 @@ export const pointsTo = (label: string, name: string) => `${label} → ${name}`;
 export const sceneOf = (processes: number) =>
   `Scene of ${processes === 1 ? 'one process' : `${processes} processes`}. Left and right arrow keys: processes. Up and down: links and messages. Enter: open.`;
 export const receives = (process: string, message: string, sender: string) =>
-  `${process} receives ${message} from ${sender}.`;
-export const isLost = (from: string, to: string) => `A message from ${from} to ${to} is lost.`;
-export const timerFires = (process: string, timer: string) => `${process}’s “${timer}” timer runs out.`;
-export const nowHolds = (fields: string) => `Now ${fields}.`;
-export const sends = (process: string, message: string, receivers: string) =>
-  `${process} sends ${message} to ${receivers}.`;
-export const processCount = (count: number) => `${count} processes`;
+  say`${process} receives ${message} from ${sender}.`;
+export const isLost = (from: string, to: string) => say`A message from ${from} to ${to} is lost.`;
+export const timerFires = (process: string, timer: string) => say`${process}’s “${timer}” timer runs out.`;
+export const nowHolds = (fields: string) => say`Now ${fields}.`;
+export const sends = (process: string, message: string, receivers: Words) =>
+  say`${process} sends ${message} to ${receivers}.`;
+export const processCount = (count: number) => say`${count} processes`;
 export const causalStep = (value: string) => `step ${value}`;
 export const moveProcess = (name: string) => `Move ${name}`;
 export const side = (letter: string) => `side ${letter}`;

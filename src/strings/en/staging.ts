@@ -34,7 +34,6 @@ export const it = 'it';
 export const sends = (process: string, message: string) => `${process} sends “${message}”`;
 export const receives = (process: string, message: string) => `${process} receives “${message}”`;
 export const becomes = (process: string, role: string) => `${process} takes the role “${role}”`;
-export const takesStep = (process: string, step: string) => `${process} takes the step “${step}”`;
 export const getsAnswer = (client: string, operation: string) => `${client} gets the answer to its ${operation}`;
 export const startsOperation = (client: string, operation: string) => `${client} starts its ${operation}`;
 export const timerRunsOut = (timer: string) => `the timer “${timer}” runs out`;

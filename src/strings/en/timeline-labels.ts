@@ -51,7 +51,6 @@ export const empty = 'empty';
 export const elections = (n: number) => `${n} elections`;
 export const counters = 'Counter by counter:';
 export const largerCounters = 'The larger counter is filled:';
-export const entries = 'entries';
 export const subscripts = (name: string) => `Subscripts: ${name}.`;
 
 export const linkCut = 'link cut';

@@ -94,12 +94,12 @@ it('says why a line does nothing', () => {
     'when "crash" C1 read x',
   );
   expect(eventsOf(raft, 'moot').map(({ fault }) => fault)).toEqual([0, 1, 2]);
-  expect(raft.scenario.faults.map((fault) => whyNotStaged(raft, fault))).toEqual([
+  expect(raft.scenario.faults.map((fault) => whyNotStaged(raft, fault)).map(String)).toEqual([
     expect.stringMatching(/0\.010.s, "leader" stands for no process/),
     'The condition "S1.term = 9" never comes true in this run.',
     'No message matches "RequestVote" while the fault lasts.',
   ]);
-  expect(tellUnmade(raft)).toBe('C1 does not read. The condition "crash" never comes true in this run.');
+  expect(String(tellUnmade(raft))).toBe('C1 does not read. The condition "crash" never comes true in this run.');
 });
 
 it('gives a trace a plain fault for each message, and the written line beside them', () => {

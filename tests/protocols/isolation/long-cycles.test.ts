@@ -26,7 +26,7 @@ it.each([
 ])('%s is lucky to avoid %s, which an overlap brings about (%#)', (level, name, begin, end, others) => {
   const serial = outcome(level, begin, end, ...others);
   expect([serial.result, serial.doubt]).toEqual(['open', 'lucky']);
-  expect(serial.risk.text).toContain(`allows ${name} if`);
+  expect(String(serial.risk.text)).toContain(`allows ${name} if`);
   const overlapping = outcome(level, begin, ...others, end);
   expect(overlapping.result).toBe('allowed');
   expect(overlapping.text).toContain(`gives this result: ${name}.`);

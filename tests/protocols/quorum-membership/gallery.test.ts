@@ -78,9 +78,9 @@ describe('rules, broken', () => {
     const [declared] = steps(run, 'declare');
     expect(declared).toMatchObject({ process: 'S1', detail: { voters: ['S1'] } });
     const vote = (of: ReturnType<typeof galleryRun>) => sentenceOf(of, steps(of, 'vote')[0]?.id ?? 0);
-    expect(vote(run)).toMatch(/votes S3 dead, and here one vote is enough\.$/);
+    expect(vote(run)?.toString()).toMatch(/votes S3 dead, and here one vote is enough\.$/);
     expect(brokenClaims(mended('declare-alone'))).toEqual([]);
-    expect(vote(mended('declare-alone'))).toMatch(
+    expect(vote(mended('declare-alone'))?.toString()).toMatch(
       /votes S3 dead, but one vote is not enough: a majority of 2 must agree\.$/,
     );
   });

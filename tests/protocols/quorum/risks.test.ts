@@ -26,7 +26,7 @@ it.each([
   const { scenario: base, protocol } = run;
   const { risk, doubt } = outcomeOf(run);
   expect(doubt).toBe('lucky');
-  expect(risk.text).toContain(words);
+  expect(String(risk.text)).toContain(words);
   const targets = risk.damage ? [targetNamed(protocol, risk.damage)] : safetyClaimsOf(protocol);
   const search = { base, protocol, targets, space: aimedSpace(base, protocol), shard: { index: 0, count: 1 } };
   expect(firstHitOf(triesOf(search), 0, 400)).toBeDefined();

@@ -30,5 +30,5 @@ export function luckOf(run) {
   const { scenario: base, protocol } = run;
   const targets = [targetNamed(protocol, risk.damage)];
   const search = { base, protocol, targets, space: aimedSpace(base, protocol), shard: { index: 0, count: 1 } };
-  return firstHitOf(triesOf(search), 0, TRIES) === undefined ? 'no damage is found' : risk.text;
+  return firstHitOf(triesOf(search), 0, TRIES) === undefined ? 'no damage is found' : String(risk.text);
 }

@@ -219,5 +219,5 @@ set algorithm=central entries=0
 
 it('says in the result that requests without an answer were never sent', () => {
   const run = runText('raft seed=42 duration=2s\n@1s..1.9s every=400ms C1 write x\n@1.2s pause C1');
-  expect(outcomeOf(run).brief).toContain('Of the requests without an answer, 2 were never sent.');
+  expect(String(outcomeOf(run).brief)).toContain('Of the requests without an answer, 2 were never sent.');
 });

@@ -131,7 +131,7 @@ function lossIn(run: Simulation, other: Simulation): Hit | undefined {
     target: { kind, id, title: id },
     at: run.reached,
     events: [],
-    message: joined([fact, comparison]),
+    message: String(joined([fact, comparison])),
     simulation: run,
   };
 }

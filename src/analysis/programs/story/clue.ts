@@ -1,13 +1,13 @@
 /** A clue: an event behind a wrong answer. A program's state is unknown, so it says only what the messages show. */
+import { say, type Words } from '#say';
 import { abridged } from '../../../core/base/words.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Telling } from '../../../core/sim/protocol/telling.ts';
-import type { Worded } from '../../../story/moments/moment-type.ts';
 import type { TestOperation } from '../workloads/workload.ts';
 import type { Replayed } from './replayed.ts';
 import { type Flight, NO_VALUE, type StoreCall } from './traffic.ts';
 
-export type Clue = readonly [event: EventId, telling: Telling & Worded];
+export type Clue = readonly [event: EventId, telling: Telling];
 
 /** A run with a violation. */
 export interface Evidence extends Replayed {
@@ -18,9 +18,9 @@ export interface Evidence extends Replayed {
 
 const MAX_VALUE_LENGTH = 30;
 
-/** `fault` is the part of `text` that went wrong, and `chain` the number of messages to draw. */
-export function clueAt(event: EventId, title: string, text: string, fault: string, chain: number): Clue {
-  return [event, { text, title, phrases: { fault }, focus: { chain, effects: false } }];
+/** `chain` is the number of messages to draw. */
+export function clueAt(event: EventId, title: string, text: Words, chain: number): Clue {
+  return [event, { text, title, focus: { chain, effects: false } }];
 }
 
 /** The answers that reached the operation's node while its client waited. */
@@ -41,11 +41,10 @@ export function staleAnswer(calls: readonly StoreCall[]): Clue | undefined {
   const { from, to, key, type, shown, held } = call;
   const answer =
     shown === NO_VALUE
-      ? 'answers that it does not exist'
+      ? say`answers that it does not exist`
       : `${type === 'cas' ? 'confirms' : 'answers'} ${short(shown)}`;
-  const fault = `although it holds ${short(held)}`;
-  const text = `${to} ${type === 'cas' ? 'checks' : 'reads'} key ${short(key)}. ${from} ${answer}, ${fault}.`;
-  return clueAt(call.end, 'Stale answer', text, fault, 2);
+  const text = say`${to} ${type === 'cas' ? 'checks' : 'reads'} key ${short(key)}. ${from} ${answer}, <fault>although it holds ${short(held)}</fault>.`;
+  return clueAt(call.end, 'Stale answer', text, 2);
 }
 
 /** A write over a value that is newer than the writer's last read. `counts` chooses among the writes. */
@@ -71,13 +70,12 @@ export function blindWrite(
       !counts(call, before)
     )
       continue;
-    const fault = `writes ${short(written)} over ${short(held)}`;
-    const seen = read.shown === NO_VALUE ? 'found no value' : `gave ${short(read.shown)}`;
-    const first = `${before.to} sets key ${short(key)} of ${from} to ${short(held)}.`;
-    const text = `${to} ${fault} without a cas, although its last read of key ${short(key)} ${seen}.`;
+    const seen = read.shown === NO_VALUE ? 'found no value' : say`gave ${short(read.shown)}`;
+    const first = say`${before.to} sets key ${short(key)} of ${from} to ${short(held)}.`;
+    const text = say`${to} <fault>writes ${short(written)} over ${short(held)}</fault> without a cas, although its last read of key ${short(key)} ${seen}.`;
     return [
       [trace.cause(before.send), { text: first, title: 'Value stored', focus: { chain: 1, effects: false } }],
-      clueAt(trace.cause(call.send), 'Value overwritten', text, fault, 1),
+      clueAt(trace.cause(call.send), 'Value overwritten', text, 1),
     ];
   }
   return [];
@@ -91,12 +89,10 @@ export function ignoredRefusal(during: readonly StoreCall[], { node, f }: TestOp
     during.some(({ key, type, isRefused }) => key === call.key && type !== 'read' && !isRefused)
   )
     return undefined;
-  const fault = `${node} confirms the ${f} anyway`;
   return clueAt(
     call.end,
     'cas refused',
-    `${call.from} refuses the cas of key ${short(call.key)}, and ${fault}.`,
-    fault,
+    say`${call.from} refuses the cas of key ${short(call.key)}, and <fault>${node} confirms the ${f} anyway</fault>.`,
     2,
   );
 }
@@ -105,8 +101,8 @@ export function isolation({ flights, rejected, answerOf, tape }: Evidence): Clue
   const event = answerOf(rejected);
   if (tape.settings.nodeCount === 1 || flights.some(({ to, send }) => to === rejected.node && send < event))
     return undefined;
-  const text = `No other node or service has sent anything to ${rejected.node}.`;
-  return clueAt(event, 'No messages', text, 'No other node or service', 1);
+  const text = say`<fault>No other node or service</fault> has sent anything to ${rejected.node}.`;
+  return clueAt(event, 'No messages', text, 1);
 }
 
 export function short(text = ''): string {

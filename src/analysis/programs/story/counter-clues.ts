@@ -1,4 +1,5 @@
 /** Why a counter's final read is wrong. */
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   blindWrite,
@@ -40,9 +41,9 @@ function missedWrite({ calls, rejected: { node, invokeAt }, trace }: Evidence, e
       written !== undefined && written !== held && send > (lastUse.get(from + key) ?? end) && trace.at(send) < invokeAt,
   );
   if (write === undefined) return undefined;
-  const fault = `${node} does not read that key again`;
-  const text = `${write.to} sets key ${short(write.key)} of ${write.from} to ${short(write.written)}. ${fault} before its final answer.`;
-  return clueAt(trace.cause(write.send), 'Write not read', text, fault, 1);
+  const fault = say`${node} does not read that key again`;
+  const text = say`${write.to} sets key ${short(write.key)} of ${write.from} to ${short(write.written)}. <fault>${fault}</fault> before its final answer.`;
+  return clueAt(trace.cause(write.send), 'Write not read', text, 1);
 }
 
 function refusedAdd(run: Evidence): Clue | undefined {
@@ -70,7 +71,7 @@ function lostMessage({ flights, rejected, trace, answerOf }: Evidence): Clue | u
     ({ from, send, fate }) => from === last.from && send > last.send && fate === 'arrived',
   );
   const more = isFollowed
-    ? `${node} misses ${count(losses.length, 'message')} in all.`
-    : `Nothing more from ${last.from} reaches ${node} before its final read.`;
-  return [last.end, { ...telling, text: `${telling.text} ${more}` }];
+    ? say`${node} misses ${count(losses.length, 'message')} in all.`
+    : say`Nothing more from ${last.from} reaches ${node} before its final read.`;
+  return [last.end, { ...telling, text: say`${telling.text} ${more}` }];
 }

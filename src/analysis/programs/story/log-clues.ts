@@ -1,4 +1,5 @@
 /** Why a log gives one offset twice, or a poll lacks a message. */
+import { say } from '#say';
 import type { Json } from '../../../core/model/scenario.ts';
 import { payloadOf } from '../../../core/model/trace/payload.ts';
 import { canonicalText } from '../exact-json.ts';
@@ -44,10 +45,14 @@ export function logClues(run: Evidence, log: string): readonly Clue[] {
 /** The node looked for the message under a key that names its log and its offset. */
 function notStored(calls: readonly StoreCall[], { result }: TestOperation, log: string): Clue | undefined {
   const call = calls.find(({ key, shown }) => shown === NO_VALUE && key.match(/\d+/g)?.join() === `${log},${result}`);
-  const fault = 'has no value for it yet';
   return (
     call &&
-    clueAt(call.end, 'Not stored', `${call.to} reads key ${short(call.key)}, but ${call.from} ${fault}.`, fault, 2)
+    clueAt(
+      call.end,
+      'Not stored',
+      say`${call.to} reads key ${short(call.key)}, but ${call.from} <fault>has no value for it yet</fault>.`,
+      2,
+    )
   );
 }
 
@@ -58,7 +63,7 @@ function notArrived(
   log: string,
 ): Clue | undefined {
   const message = itemsOf(send.value)[1] ?? null;
-  const name = `message ${canonicalText(message)} (offset ${send.result})`;
+  const name = say`message ${canonicalText(message)} (offset ${send.result})`;
   const answer = answerOf(rejected);
   const carriers = flights.filter(
     ({ from, to, send: event }) =>
@@ -72,13 +77,11 @@ function notArrived(
   if (carriers.some(({ fate, end }) => fate === 'arrived' && end < answer)) return undefined;
   if (first?.fate === 'lost' && first.end < answer) return [first.end, tellLoss(trace, first.end, name)];
   if (first !== undefined) {
-    const fault = `has not reached ${first.to}`;
-    const text = `The "${captionAt(trace, first.send)}" from ${first.from} with ${name} ${fault}.`;
-    return [answer, { text, phrases: { fault }, focus: { sends: [first.send] } }];
+    const text = say`The "${captionAt(trace, first.send)}" from ${first.from} with ${name} <fault>has not reached ${first.to}</fault>.`;
+    return [answer, { text, focus: { sends: [first.send] } }];
   }
-  const fault = 'has not finished';
   return answerOf(send) > answer
-    ? clueAt(answer, 'Send unfinished', `${send.node} ${fault} the send of ${name}.`, fault, 1)
+    ? clueAt(answer, 'Send unfinished', say`${send.node} <fault>has not finished</fault> the send of ${name}.`, 1)
     : undefined;
 }
 

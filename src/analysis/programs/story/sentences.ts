@@ -1,12 +1,12 @@
 /** Sentences about the single events of a tape. */
-import { abridged, count, listOf } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { abridged, count, joined, listOf } from '../../../core/base/words.ts';
 import type { Fault, Json, TrueTime } from '../../../core/model/scenario.ts';
 import { payloadOf } from '../../../core/model/trace/payload.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Telling } from '../../../core/sim/protocol/telling.ts';
-import type { Worded } from '../../../story/moments/moment-type.ts';
 import { isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
 import { isCut } from '../faults.ts';
 import { isClient } from '../settings.ts';
@@ -28,29 +28,33 @@ export function tellDetail({ trace, endedBy, tape }: Replayed, event: EventId): 
   if (kind !== 'receive') return undefined;
   const { from, to } = endsOf(trace, event);
   if (isClient(to) || trace.word(event) === 'init') return undefined;
-  return { text: `${to} receives "${captionAt(trace, event)}" from ${from}.`, weight: 'detail', focus: { chain: 1 } };
+  return {
+    text: say`${to} receives "${captionAt(trace, event)}" from ${from}.`,
+    weight: 'detail',
+    focus: { chain: 1 },
+  };
 }
 
 export function tellOperation(operation: TestOperation, shown: string = operationText(operation)): Telling {
   const { client, node, f, status } = operation;
   const text = abridged(shown, 110);
   const focus = { chain: 1, effects: false };
-  if (status === 'ok') return { text: `${node} answers ${client}: ${text}.`, title: `${f} at ${node}`, focus };
+  if (status === 'ok') return { text: say`${node} answers ${client}: ${text}.`, title: `${f} at ${node}`, focus };
   return {
-    text: `A request from ${client} to ${node} is not confirmed: ${text}.`,
+    text: say`A request from ${client} to ${node} is not confirmed: ${text}.`,
     title: `${f} ${status === 'fail' ? 'fails' : 'unconfirmed'}`,
     focus,
   };
 }
 
-export function tellLoss(trace: Trace, loss: EventId, content: string): Telling & Worded {
+export function tellLoss(trace: Trace, loss: EventId, content: Words): Telling {
   const { from, to } = endsOf(trace, loss);
   const reason = trace.word(loss);
-  const why = reason === 'cut' ? 'the link is cut' : reason === 'crashed' ? `${to} is down` : 'the network drops it';
+  const why =
+    reason === 'cut' ? say`the link is cut` : reason === 'crashed' ? say`${to} is down` : say`the network drops it`;
   return {
-    text: `${from} sends ${content} to ${to}, but ${why}, so the message is lost.`,
+    text: say`${from} sends ${content} to ${to}, but ${why}, so <fault>the message is lost</fault>.`,
     title: 'Message lost',
-    phrases: { fault: 'the message is lost' },
     focus: { chain: 1 },
   };
 }
@@ -62,7 +66,7 @@ export function tellFaults(faults: readonly Fault[], at: TrueTime): Telling | un
   const nodes = (some: readonly Fault[], kind: Fault['kind']) =>
     some.flatMap((fault) => (fault.kind === kind && 'process' in fault ? fault.process : []));
   const action = (verb: string, some: readonly string[], title: string, more = '') =>
-    some.length === 0 ? [] : [{ text: `The test ${verb} ${namesOf(some)}${more}.`, title }];
+    some.length === 0 ? [] : [{ text: say`The test ${verb} ${namesOf(some)}${more}.`, title }];
   const remains = faults.some((fault) => isCut(fault) && fault.at <= at && (endOf(fault) ?? Infinity) > at);
   const healed = remains ? 'Some links work again, but others are cut.' : 'The network is connected again.';
   const parts = [
@@ -73,9 +77,7 @@ export function tellFaults(faults: readonly Fault[], at: TrueTime): Telling | un
     ...action('restarts', [...nodes(ended, 'crash'), ...nodes(begun, 'restart')], 'Restart', ', with empty memory'),
     ...action('resumes', nodes(ended, 'pause'), 'Pause ends'),
   ];
-  return (
-    parts[0] && { text: parts.map(({ text }) => text).join(' '), title: parts[0].title, focus: { effects: false } }
-  );
+  return parts[0] && { text: joined(parts.map(({ text }) => text)), title: parts[0].title, focus: { effects: false } };
 }
 
 function tellCuts([first, ...more]: readonly Fault[]): readonly Telling[] {
@@ -83,7 +85,7 @@ function tellCuts([first, ...more]: readonly Fault[]): readonly Telling[] {
   if (more.length > 0)
     return [{ text: 'A partition cuts several links, so some nodes cannot reach each other directly.', title }];
   if (first?.kind !== 'partition') return [];
-  return [{ text: `A partition separates ${first.groups.map(namesOf).join(' from ')}.`, title }];
+  return [{ text: say`A partition separates ${first.groups.map(namesOf).join(' from ')}.`, title }];
 }
 
 export function namesOf(nodes: readonly string[]): string {

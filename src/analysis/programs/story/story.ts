@@ -1,10 +1,10 @@
 /** Chooses the few moments that explain a tape's verdict, and tells its outcome. */
-import { abridged, count, lengthText } from '../../../core/base/words.ts';
+import { asSaid, fromTrace, say, uncoloured, type Words, withPhrases } from '#say';
+import { abridged, count, joined, lengthText } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { aimedAt, endOf } from '../../../core/sim/engine/script.ts';
 import type { OutcomeTelling, Telling } from '../../../core/sim/protocol/telling.ts';
-import type { Worded } from '../../../story/moments/moment-type.ts';
 import { isCut } from '../faults.ts';
 import { explainMistake } from '../mistake-text.ts';
 import { nodesOf } from '../settings.ts';
@@ -23,8 +23,7 @@ export interface Story {
   readonly times: readonly TrueTime[];
 }
 
-type Told = Telling & Worded;
-type Caption = readonly [event: EventId | undefined, telling: Told];
+type Caption = readonly [event: EventId | undefined, telling: Telling];
 
 const MAX_MOMENTS = 8;
 const MAX_FAULT_MOMENTS = 4;
@@ -37,7 +36,7 @@ export function storyOf(run: Replayed, path: ElementPath | undefined, clues: rea
     ...(path ? elementCaptions(run, path) : clues.length > 0 ? [] : generalCaptions(run)),
     ...(path?.lackingRead ? [] : witnessCaptions(run)),
   ]);
-  const byTime = new Map<TrueTime, readonly [EventId, Told]>();
+  const byTime = new Map<TrueTime, readonly [EventId, Telling]>();
   for (const [event, telling] of [...clues, ...captions]) {
     if (event === undefined) continue;
     // The player tells one sentence for each instant.
@@ -45,7 +44,7 @@ export function storyOf(run: Replayed, path: ElementPath | undefined, clues: rea
     const told = {
       weight: before?.weight ?? 'key',
       ...telling,
-      text: [before?.text ?? [], telling.text].flat().join(' '),
+      text: joined([before && uncoloured(before.text), telling.text]),
     };
     const clue = clues.find(([one]) => one === earlier)?.[1];
     byTime.set(trace.at(event), [event, clue && before ? withClue(told, clue, earlier < event) : told]);
@@ -56,45 +55,50 @@ export function storyOf(run: Replayed, path: ElementPath | undefined, clues: rea
 }
 
 /** An answer at the instant of its clue. The picture has the messages of both. */
-function withClue(answer: Told, { title, phrases, focus }: Told, isItsEffect: boolean): Told {
+function withClue(answer: Telling, { title, text, focus }: Telling, isItsEffect: boolean): Telling {
   const chain = 1 + (isItsEffect ? (focus?.chain ?? 0) : 0);
-  return { ...answer, title: isItsEffect ? title : answer.title, phrases, focus: { ...focus, chain, effects: false } };
+  return {
+    ...answer,
+    title: isItsEffect ? title : answer.title,
+    text: withPhrases(answer.text, asSaid(text).phrases),
+    focus: { ...focus, chain, effects: false },
+  };
 }
 
-export function outcomeOf({ judgement, mistake }: Replayed, path: ElementPath | undefined): OutcomeTelling & Worded {
+export function outcomeOf({ judgement, mistake }: Replayed, path: ElementPath | undefined): OutcomeTelling {
   if (mistake !== undefined)
-    return { text: explainMistake(mistake).sentence, title: 'Test stopped', result: 'allowed', isKey: true };
+    return { text: fromTrace(explainMistake(mistake).sentence), title: 'Test stopped', result: 'allowed', isKey: true };
   const message = abridged(judgement.message, 220);
-  if (judgement.verdict === 'undecided') return { text: message, title: 'Undecided', result: 'open' };
-  if (judgement.verdict === 'holds') return { text: `The test passes. ${message}`, title: 'Passed', result: 'fine' };
+  if (judgement.verdict === 'undecided') return { text: fromTrace(message), title: 'Undecided', result: 'open' };
+  if (judgement.verdict === 'holds') return { text: say`The test passes. ${message}`, title: 'Passed', result: 'fine' };
   if (path?.lackingRead === undefined)
-    return { text: `The test fails. ${message}`, title: 'Failed', result: 'allowed' };
+    return { text: say`The test fails. ${message}`, title: 'Failed', result: 'allowed' };
   return {
-    text: `The test fails: element ${path.element} is lost. ${causeOfLoss(path, path.lackingRead.node)}`,
+    text: say`The test fails: <fault>element ${path.element} is lost</fault>. ${causeOfLoss(path, path.lackingRead.node)}`,
     title: 'Failed',
     result: 'allowed',
-    phrases: { fault: `element ${path.element} is lost` },
     focus: { sends: arrowsOf(path.failed) },
   };
 }
 
-export function causeOfLoss({ reached, failed, unsearched }: ElementPath, node: string): string {
-  if (reached.has(node)) return `It reached ${node}, but is missing from that node’s last read.`;
+export function causeOfLoss({ reached, failed, unsearched }: ElementPath, node: string): Words {
+  if (reached.has(node)) return say`It reached ${node}, but is missing from that node’s last read.`;
   const lost = failed.filter(({ fate }) => fate === 'lost');
-  if (lost.length === 0) return `No message was found that brings it to ${node}.`;
+  if (lost.length === 0) return say`No message was found that brings it to ${node}.`;
   const receivers = namesOf([...new Set(lost.map(({ to }) => to))]);
-  const loss = `${count(lost.length, 'message')} with it to ${receivers} ${lost.length === 1 ? 'was' : 'were'} lost`;
-  return unsearched > 0 || lost.length < failed.length ? `${loss}.` : `${loss}, and no later message repeats it there.`;
+  const loss = say`${count(lost.length, 'message')} with it to ${receivers} ${lost.length === 1 ? 'was' : 'were'} lost`;
+  return unsearched > 0 || lost.length < failed.length
+    ? say`${loss}.`
+    : say`${loss}, and no later message repeats it there.`;
 }
 
 function elementCaptions(run: Replayed, path: ElementPath): readonly Caption[] {
   const { trace, eventOf, history } = run;
   const { element, add, lackingRead, carriers, failed } = path;
-  const name = `element ${element}`;
+  const name = say`element ${element}`;
   const acknowledged = {
-    text: `${add.client} gives ${name} to ${add.node}, and ${add.node} acknowledges it. It must now reach every node.`,
+    text: say`${add.client} gives <now>${name}</now> to ${add.node}, and ${add.node} acknowledges it. It must now reach every node.`,
     title: `Element ${element} added`,
-    phrases: { now: name },
     focus: { chain: 2, effects: false },
   };
   const captions: Caption[] = [[eventOf.get(add), add.status === 'ok' ? acknowledged : tellOperation(add)]];
@@ -103,7 +107,7 @@ function elementCaptions(run: Replayed, path: ElementPath): readonly Caption[] {
   if (loss !== undefined) captions.push([loss.end, tellLoss(trace, loss.end, name)]);
   const arrival = [...failed, ...carriers].find(({ to, end }) => path.reached.get(to) === end);
   if (arrival !== undefined) {
-    const text = `${arrival.to} receives ${name} from ${arrival.from}.`;
+    const text = say`${arrival.to} receives ${name} from ${arrival.from}.`;
     captions.push([arrival.end, { text, title: `${arrival.to} gets it`, focus: { chain: 1, effects: false } }]);
   }
   const read = lackingRead ?? history.findLast(({ final, status }) => final && status === 'ok');
@@ -115,33 +119,39 @@ function spreadCaptions({ trace, tape }: Replayed, { reached, element, add }: El
   const nodes = nodesOf(tape.settings);
   const last = Math.max(...nodes.map((node) => reached.get(node) ?? Infinity));
   if (nodes.length === 1 || last === Infinity) return [];
-  const text = `Element ${element} has reached all ${nodes.length} nodes, ${lengthText(trace.at(last) - add.invokeAt)} after it was added.`;
+  const text = say`Element ${element} has reached <settled>all ${nodes.length} nodes</settled>, ${lengthText(trace.at(last) - add.invokeAt)} after it was added.`;
   const focus = { chain: 1, effects: false };
-  return [[last, { text, title: 'All have it', phrases: { settled: `all ${nodes.length} nodes` }, focus }]];
+  return [[last, { text, title: 'All have it', focus }]];
 }
 
-function tellRead(read: TestOperation, { element, lackingRead }: ElementPath): Told {
-  const text = `At the end, ${read.client} reads ${count(itemsOf(read.result).length, 'element')} from ${read.node}`;
+function tellRead(read: TestOperation, { element, lackingRead }: ElementPath): Telling {
+  const text = say`At the end, ${read.client} reads ${count(itemsOf(read.result).length, 'element')} from ${read.node}`;
   const focus = { chain: 2, effects: false };
-  if (read !== lackingRead) return { text: `${text}.`, title: 'Final read', focus };
-  const fault = `element ${element} is missing`;
-  return { text: `${text}, but ${fault}.`, title: 'Read lacks it', weight: 'harm', phrases: { fault }, focus };
+  if (read !== lackingRead) return { text: say`${text}.`, title: 'Final read', focus };
+  return {
+    text: say`${text}, but <fault>element ${element} is missing</fault>.`,
+    title: 'Read lacks it',
+    weight: 'harm',
+    focus,
+  };
 }
 
 function generalCaptions({ trace, history, eventOf, judgement }: Replayed): readonly Caption[] {
   const caption = (operation: TestOperation | undefined, lead: string, title?: string): readonly Caption[] => {
     if (operation === undefined) return [];
     const telling = tellOperation(operation);
-    return [[eventOf.get(operation), { ...telling, text: lead + telling.text, title: title ?? telling.title }]];
+    return [
+      [eventOf.get(operation), { ...telling, text: joined([lead, telling.text]), title: title ?? telling.title }],
+    ];
   };
   const loss = trace.next('lost', 0);
   const lost: readonly Caption[] =
     loss < trace.length ? [[loss, tellLoss(trace, loss, `"${captionAt(trace, trace.cause(loss))}"`)]] : [];
-  const start = [...caption(history[0], 'The clients begin. ', 'First operation'), ...lost];
+  const start = [...caption(history[0], 'The clients begin.', 'First operation'), ...lost];
   if (judgement.operations.length > 0) return start;
   const unanswered = history.find(({ status }) => status === 'unknown');
   return [
-    ...caption(history.at(-1), 'This is the last operation. ', 'Last operation'),
+    ...caption(history.at(-1), 'This is the last operation.', 'Last operation'),
     ...caption(unanswered, ''),
     ...start,
   ];
@@ -153,10 +163,10 @@ function witnessCaptions({ history, answerOf, judgement }: Replayed): readonly C
     const telling = tellOperation(operation, shown);
     if (judgement.verdict !== 'violated') return [answerOf(operation), telling];
     const isLast = index === witnesses.length - 1;
-    const fault = isLast ? 'The check rejects this operation' : 'The verdict depends on this operation';
-    const text = `${telling.text} ${fault}.`;
+    const fault = isLast ? say`The check rejects this operation` : say`The verdict depends on this operation`;
+    const text = say`${telling.text} <fault>${fault}</fault>.`;
     const title = isLast ? `${operation.f} rejected` : telling.title;
-    return [answerOf(operation), { ...telling, text, title, phrases: { fault }, ...(isLast && { weight: 'harm' }) }];
+    return [answerOf(operation), { ...telling, text, title, ...(isLast && { weight: 'harm' }) }];
   });
 }
 

@@ -62,7 +62,7 @@ export function ResultPanel({ test }: Props) {
       {clues.length > 0 && (
         <section>
           <h2>{strings.clues}</h2>
-          <EventList test={test} rows={clues.map(([event, { text }]) => ({ event, text }))} />
+          <EventList test={test} rows={clues.map(([event, { text }]) => ({ event, text: String(text) }))} />
         </section>
       )}
       <Explanation test={test} />
@@ -119,7 +119,7 @@ function LostElement({ test, path, node }: Props & { readonly path: ElementPath;
   return (
     <section aria-label={title}>
       <h2>{title}</h2>
-      <p lang="en">{causeOfLoss(path, node)}</p>
+      <p lang="en">{String(causeOfLoss(path, node))}</p>
       <EventList test={test} rows={path.failed.map(rowOf)} />
       {others.length > 0 && (
         <details open={failed.size === 0}>

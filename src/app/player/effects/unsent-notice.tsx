@@ -37,7 +37,7 @@ export function UnsentNotice({ unsent, isBrief = false }: UnsentNoticeProps) {
         <strong>
           <Unbroken text={isNotSent(requestLabel(run, last.request))} />
         </strong>{' '}
-        <Unbroken text={named(last.reason) + more} />
+        <Unbroken text={named(String(last.reason)) + more} />
       </span>
       <Button onClick={() => send(last, before)}>
         {before === undefined ? strings.sendNow : strings.sendAt(timeText(before))}

@@ -15,7 +15,8 @@ export function ResultLine() {
   const run = useSimulation();
   const told = useOutcome(run);
   // A link has no comparison, but an edited run still has a result.
-  const own = useVeil() === undefined && told && originOf(run).isEdited ? { ...told, text: told.brief } : undefined;
+  const own =
+    useVeil() === undefined && told && originOf(run).isEdited ? { ...told, text: String(told.brief) } : undefined;
   const { effect, outcome = own } = useAnswer() ?? {};
   const isTold = useIsOutcomeTold();
   const named = useNames();

@@ -69,7 +69,7 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
       {hasAnswer ? (
         <WholeAnswer isExplained={isExplained} />
       ) : (
-        hasEnding && isShown && <Ending {...outcome} text={outcome.brief} />
+        hasEnding && isShown && <Ending {...outcome} text={String(outcome.brief)} />
       )}
       <div className={styles.actions}>
         <button

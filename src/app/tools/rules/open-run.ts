@@ -26,13 +26,13 @@ export function* judgeOpenRun(run: Simulation | undefined): Pieces<OpenRun | und
   const control = yield* originalRun(run);
   if (control === undefined) return { text: fact, isClear: false };
   const loss = isBroken ? undefined : yield* lossBeside(run, control);
-  if (fact === '') return { text: joined([loss && strings.openDoesWorse, tellUntested(run)]), isClear: !loss };
+  if (fact === '') return { text: String(joined([loss && strings.openDoesWorse, tellUntested(run)])), isClear: !loss };
   const isShared = isBroken
     ? broken.every((claim) => brokenIn(control).includes(claim))
     : (yield* plannedAccountOf(control)).status === 'short';
   if (isShared && loss) return { text: strings.openDoesWorse, isClear: false };
   return {
-    text: joined([fact, isShared ? strings.alsoWithOriginal : notWithOriginal, tellUntested(run)]),
+    text: String(joined([fact, isShared ? strings.alsoWithOriginal : notWithOriginal, tellUntested(run)])),
     isClear: isShared,
   };
 }

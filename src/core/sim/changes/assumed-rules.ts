@@ -1,5 +1,6 @@
 /** Withholds the texts of a protocol that assume a rule which the user has changed (docs/dev/rules.md). */
 
+import { uncoloured } from '#say';
 import type { EventId } from '../../model/trace/trace-event.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -28,8 +29,8 @@ export function underChanges<Told extends Assuming>(
   if (told === undefined) return undefined;
   const assumed = [...(told.assumes ?? []).map(({ definition }) => definition.id), ...(restsOn?.(told) ?? [])];
   if (assumed.length === 0 || !unforeseenBy(run, event).some((id) => assumed.includes(id))) return told;
-  const withheld = { phrases: undefined, focus: undefined, safe: undefined, consequence: undefined, risk: undefined };
-  return told.plain === undefined ? undefined : { ...told, ...withheld, text: told.plain };
+  const withheld = { focus: undefined, safe: undefined, consequence: undefined, risk: undefined };
+  return told.plain === undefined ? undefined : { ...told, ...withheld, text: uncoloured(told.plain) };
 }
 
 /** A changed rule can lead to a state that a text's own assertions exclude. */

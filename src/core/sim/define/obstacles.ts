@@ -1,5 +1,7 @@
 /** Says who is up and in reach, for sentences. Claims use `reach.ts`. */
+import type { Words } from '#say';
 import * as strings from '#strings/work.ts';
+import { joined } from '../../base/words.ts';
 import type { ProcessId } from '../../model/scenario.ts';
 import type { ProcessStatus, World } from '../world.ts';
 
@@ -17,7 +19,7 @@ export function inReach(world: World, process: ProcessId, among: readonly Proces
 }
 
 /** Sentences on those of `among` that are not in reach: "S1 and S2 are down. S4 is cut off from S5." Empty if all are. */
-export function tellObstacles(world: World, process: ProcessId | undefined, among: readonly ProcessId[]): string {
+export function tellObstacles(world: World, process: ProcessId | undefined, among: readonly ProcessId[]): Words {
   const down = withStatus(world, 'crashed', among);
   const paused = withStatus(world, 'paused', among);
   const sentences = [
@@ -25,17 +27,17 @@ export function tellObstacles(world: World, process: ProcessId | undefined, amon
     paused.length > 0 && strings.arePaused(paused, paused.length),
     process !== undefined && tellCuts(world, process, withStatus(world, 'up', among)),
   ];
-  return sentences.filter(Boolean).join(' ');
+  return joined(sentences);
 }
 
 /** The cut links of the process that has the most. Empty if no link is cut. */
-export function tellWorstCut(world: World): string {
+export function tellWorstCut(world: World): Words {
   const worst = mostCutOff(world);
   return worst === undefined ? '' : tellCuts(world, worst, idsOf(world));
 }
 
 /** The same, but with all the processes on its side of a partition. */
-export function tellSides(world: World): string {
+export function tellSides(world: World): Words {
   const ids = idsOf(world);
   const worst = mostCutOff(world) ?? '';
   const others = ids.filter((id) => isCut(world, worst, id) || isCut(world, id, worst));
@@ -53,16 +55,16 @@ function mostCutOff(world: World): ProcessId | undefined {
   return idsOf(world).toSorted((a, b) => countAt(b) - countAt(a))[0];
 }
 
-function tellCuts(world: World, process: ProcessId, among: readonly ProcessId[]): string {
+function tellCuts(world: World, process: ProcessId, among: readonly ProcessId[]): Words {
   const cut = (out: boolean, back: boolean, tell: typeof strings.isCutOffFrom) => {
     const others = among.filter(
       (id) => id !== process && isCut(world, process, id) === out && isCut(world, id, process) === back,
     );
     return others.length === 0 ? [] : [tell(process, others)];
   };
-  return [
+  return joined([
     ...cut(true, true, strings.isCutOffFrom),
     ...cut(true, false, strings.cannotSendTo),
     ...cut(false, true, strings.cannotHear),
-  ].join(' ');
+  ]);
 }

@@ -1,4 +1,5 @@
 /** The usual parts of a protocol's `tolerance`. */
+import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../base/words.ts';
 import type { Fault, ProcessId, Scenario } from '../../model/scenario.ts';
@@ -6,12 +7,12 @@ import type { ClockFault, Need, Reason, Recovery, Tolerance, Why } from '../prot
 import type { FoundStep } from './reader.ts';
 
 /** The sentence says why the fault does harm. */
-export function harmful(text: string | false | undefined): Reason | undefined {
+export function harmful(text: Words | false | undefined): Reason | undefined {
   return text ? { text, isTolerated: false } : undefined;
 }
 
 /** The sentence is told only if nothing gets worse. */
-export function ifHarmless(text: string | false | undefined): Reason | undefined {
+export function ifHarmless(text: Words | false | undefined): Reason | undefined {
   return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
 }
 

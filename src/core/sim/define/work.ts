@@ -1,4 +1,5 @@
 /** The usual kinds of work: clients' operations, and a service that should always be there. */
+import type { Words } from '#say';
 import * as strings from '#strings/work.ts';
 import { countWhile } from '../../base/count-while.ts';
 import type { Micros, ProcessId, TrueTime } from '../../model/scenario.ts';
@@ -30,7 +31,7 @@ export function operationWork(run: RunSoFar, jobs: readonly OperationJob[] = ope
   }));
 }
 
-function tellOperations(noun: string, { planned, done, refused }: Tally): string {
+function tellOperations(noun: string, { planned, done, refused }: Tally): Words {
   const unanswered = planned - done - refused;
   if (done === planned) return strings.allAnswered(noun, planned);
   if (unanswered === planned) return strings.noneAnswered(noun, planned);

@@ -1,5 +1,6 @@
 /** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/dev/moments.md). */
 
+import type { Words } from '#say';
 import type { Value } from '../../language/expression.ts';
 import type { Fault, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -20,18 +21,18 @@ export interface Assuming {
   /** The text is withheld once one of these rules has decided otherwise than the original, anywhere in the run. */
   readonly assumes?: readonly Rule[] | undefined;
   /** What happens, without the reason. It takes the place of a withheld text, and must be true under any rules. */
-  readonly plain?: string | undefined;
+  readonly plain?: Words | undefined;
 }
 
 /** Texts name processes by id. The page replaces each id with its name. */
 export interface Sentence extends Assuming {
   /**
-   * What happened and why it matters, in one or two short sentences. One phrase each may be tagged with `<now>`,
-   * `<settled>` and `<fault>`. It takes the colour of its marks in the picture: blue, green or rust.
+   * What happened and why it matters, in one or two short sentences, written with `say`. One phrase each may be
+   * tagged with `<now>`, `<settled>` and `<fault>`. It takes the colour of its marks in the picture: blue, green or rust.
    */
-  readonly text: string;
+  readonly text: Words;
   /** Two to four words for the strip. */
-  readonly title?: string | undefined;
+  readonly title?: Words | undefined;
   readonly focus?: FocusSpec | undefined;
 }
 
@@ -43,7 +44,7 @@ export interface Telling extends Sentence {
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
   /** For a fault's event: the sentence that stays when several faults share the instant, and the lab lists them. */
-  readonly consequence?: string | undefined;
+  readonly consequence?: Words | undefined;
   /** For another event: whether `text` already tells this fault of the same instant. The lab tells the others first. */
   readonly covers?: ((fault: Fault) => boolean) | undefined;
 }
@@ -86,7 +87,7 @@ export interface OutcomeTelling extends Sentence {
    */
   readonly result: Exclude<Result, 'broken'>;
   /** What holds although work is undone: "No update is lost." Defaults to "No claim is broken." */
-  readonly safe?: string | undefined;
+  readonly safe?: Words | undefined;
   /** The picture at the end is the one to show first, as with a chart. */
   readonly isKey?: boolean | undefined;
   /** With `fine`, the run was only lucky, and is not green. With `allowed`, this is what allows the damage. */
@@ -98,7 +99,7 @@ export interface OutcomeTelling extends Sentence {
 /** The run's settings or faults give up the promise that its topic is about (docs/dev/protocol-parts.md). */
 export interface Risk {
   /** One sentence with the setting and what can happen: "R + W = 3 is not more than N = 3, so a read can miss a write." */
-  readonly text: string;
+  readonly text: Words;
   /** The id of the claim or situation that a search for an unlucky run looks for. By default, any safety claim. */
   readonly damage?: string | undefined;
 }
@@ -127,7 +128,7 @@ export interface FocusSpec {
   /** Messages of the focus that are green or rust, like the phrases of the same name. The others are blue. */
   readonly settled?: MessageQuery | undefined;
   readonly fault?: MessageQuery | undefined;
-  /** Labels of rows that the timeline shows on every lane. It finds those that change or hold a value of `text` by itself. */
+  /** Labels of rows that the timeline shows on every lane. It finds those that change or hold a value of the sentence by itself. */
   readonly rows?: readonly string[] | undefined;
   /** Words at single events of the timeline. */
   readonly notes?: readonly EventNote[] | undefined;

@@ -1,4 +1,5 @@
 /** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/protocol-parts.md). */
+import type { Words } from '#say';
 import type { Fault, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { EventId } from '../../model/trace/trace-event.ts';
@@ -32,10 +33,10 @@ export interface Tolerance {
 }
 
 /** One sentence of about 20 words at most on why the fault is tolerated, or none. `harmful` and `ifHarmless` give a `Reason`. */
-export type Why = string | Reason | false | undefined;
+export type Why = Words | Reason | false | undefined;
 
 export interface Reason {
-  readonly text: string;
+  readonly text: Words;
   readonly isTolerated: boolean;
   /** It explains only why nothing gets worse, as "a majority remains" does. It is not told beside a longer wait or a new leader. */
   readonly isOnlyIfHarmless?: boolean;
@@ -58,5 +59,5 @@ export interface Recovery {
   readonly at: TrueTime;
   readonly process: ProcessId;
   readonly without: readonly ProcessId[];
-  readonly text: string;
+  readonly text: Words;
 }

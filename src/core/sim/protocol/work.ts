@@ -1,4 +1,5 @@
 /** How a protocol says what its system is for. The outcome's colour and each fault's effect follow (docs/effects.md). */
+import type { Words } from '#say';
 import type { ProcessId, TrueTime } from '../../model/scenario.ts';
 import type { Assuming } from './telling.ts';
 
@@ -12,7 +13,7 @@ export interface Work {
   /** Its job is to be ready for a request that may still come, so without it the system is out of service. */
   readonly isReadiness?: boolean;
   /** One sentence that is true of any tally with a job: "All 9 writes succeeded." or "3 of 9 writes got no answer." */
-  tell(tally: Tally): string;
+  tell(tally: Tally): Words;
   /** The subject of "… is 301 ms instead of 39 ms". For ongoing work it names the longest wait, and else one job's. */
   readonly wait: string;
   /** If chance decides which job waits how long, two runs are compared by their longest wait. This names it. */
@@ -37,7 +38,7 @@ export interface Job {
   /** When it stopped waiting. */
   readonly until?: TrueTime | undefined;
   /** A sentence on why it is not done, in place of that from `waitsFor`. */
-  readonly reason?: string | undefined;
+  readonly reason?: Words | undefined;
 }
 
 /** `unsent` jobs are also counted as waiting or abandoned. */
@@ -88,7 +89,7 @@ export interface TextResult {
 
 export interface Wait extends Assuming {
   /** "S4 has 2 of the 3 votes that it needs." */
-  readonly text: string;
+  readonly text: Words;
   /** The processes that it must hear from. The lab adds which of them are down or out of reach. */
   readonly needs?: readonly ProcessId[];
   /** The process that needs them, if not the one that was asked about: a client waits because its server does. */

@@ -3,7 +3,7 @@
 import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
-import { processesIn } from '../../../story/moments/sentence-data.ts';
+import { processesIn } from '../../../story/moments/labels.ts';
 import type { CardContent } from '../input/content.ts';
 import { isAtRest, type SceneInput } from '../input/scene-input.ts';
 import type { SpaceNeeds } from '../needs/space-needs.ts';
@@ -32,7 +32,7 @@ export function isSlide(input: SceneInput): boolean {
 /** The processes of the sentence, and of the scene's own caption. */
 export function namedIn({ run, about, content }: SceneInput): readonly ProcessId[] {
   const { caption = '' } = content.scene;
-  return [...new Set([...about.processes, ...processesIn(run, caption)])];
+  return [...new Set([...about.processes, ...processesIn(run, [caption])])];
 }
 
 export function isInvolved({ id, fault, note, queued, clock }: CardContent, input: SceneInput): boolean {

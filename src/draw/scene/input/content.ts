@@ -7,7 +7,7 @@ import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { Card, Cell, CellStyle, Layout, Pointer, Row, Scene, Span, Text } from '../../../core/scene/scene.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
-import { ownWords } from '../../../story/moments/sentence-data.ts';
+import { ownWords } from '../../../story/moments/labels.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
 import { type Hue, type Hues, huesOf, TONE_HUES } from '../../colors.ts';
 import { defaultScene } from '../default-scene.ts';

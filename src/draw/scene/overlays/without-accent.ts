@@ -1,6 +1,6 @@
 /** In a run with the value "blue", blue stands for that value alone. What marks this step is then drawn in ink. */
 
-import { hasBlueValue } from '../../../story/moments/sentence-data.ts';
+import { hasBlueValue } from '../../../story/moments/labels.ts';
 import type { Color } from '../../colors.ts';
 import type { Shape } from '../../shapes.ts';
 import type { SceneInput } from '../input/scene-input.ts';

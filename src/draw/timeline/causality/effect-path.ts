@@ -1,7 +1,9 @@
 /** An effect's path on the timeline: its messages and events are lit, and its told steps have numbers. */
+
 import { boxAt, clamp, overlaps, type Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { worded } from '../../../story/moments/moment-type.ts';
 import type { Path } from '../../../story/path/path.ts';
 import type { Occupied } from '../../scene/elements/labels.ts';
 import { circle, line, rect, type Shape, text } from '../../shapes.ts';
@@ -35,7 +37,7 @@ export function spotlightOfPath(run: Simulation, effect: Path): Spotlight {
   const sends = [...new Set(nearestFirst.map(messageOf))].filter((send) => send >= 0).slice(0, MAX_MESSAGES);
   const local = nearestFirst.filter((event) => messageOf(event) < 0 && trace.lane(event) >= 0);
   const at = trace.at(events.at(-1) ?? 0);
-  const untold = { event: undefined, process: undefined, text: '', title: '', weight: 'turn' } as const;
+  const untold = { event: undefined, process: undefined, ...worded(''), title: '', weight: 'turn' } as const;
   const lit = spotlightOf(run, { ...untold, at, focus: { sends } });
   const from = Math.min(trace.at(events[0] ?? 0), lit.span.from);
   return {

@@ -5,7 +5,7 @@ import { type Box, centreOf, type Point, padded } from '../../../core/base/geome
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { carries } from '../../../story/moments/sentence-data.ts';
+import { carries } from '../../../story/moments/labels.ts';
 import { drawCross } from '../../scene/elements/arrow.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../../scene/elements/labels.ts';

@@ -15,8 +15,8 @@ import { fateOf, handlerOf, sendsOf, triggerOf } from '../../../story/find-messa
 import { marksIn } from '../../../story/marks/visibility.ts';
 import { type About, aboutOf, withoutStaleValues } from '../../../story/moments/about.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../../story/moments/focus.ts';
+import { hasOnly } from '../../../story/moments/labels.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
-import { hasOnly } from '../../../story/moments/sentence-data.ts';
 import { withNames } from '../../../story/names.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { hiddenLabels } from '../../marks/markable.ts';

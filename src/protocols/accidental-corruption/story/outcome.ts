@@ -1,4 +1,5 @@
 /** Whether the client learned the right time, and how many answers its checks caught. */
+import { say } from '#say';
 import { count, inMs } from '../../../core/base/words.ts';
 import type { EndedRun, Fault, OutcomeTelling, Risk, Scenario, World } from '../../../core/sim/define.ts';
 import { damageOf } from '../algorithm/lies.ts';
@@ -17,19 +18,19 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
     const isMisled = stepsIn('correct', trace).some(({ detail }) => damageOf(detail).flips > 2);
     const cause =
       isMisled && scenario.processes.length === 2
-        ? 'The Hamming code takes three flipped bits for one.'
-        : 'None of its checks caught that.';
-    const text = `<fault>${client} accepted a wrong time</fault> in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. ${risk?.text ?? cause}`;
+        ? say`The Hamming code takes three flipped bits for one.`
+        : say`None of its checks caught that.`;
+    const text = say`<fault>${client} accepted a wrong time</fault> in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. ${risk?.text ?? cause}`;
     return { text, result: 'allowed', risk };
   }
-  if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };
+  if (accepted.length === 0) return { text: say`The run ends before ${client} has accepted a time.`, result: 'open' };
   const caught = stepsIn('reject', trace).length + stepsIn('outvote', trace).length;
-  const checks = caught === 0 ? '' : ` Its checks filtered out ${count(caught, 'answer')}.`;
+  const checks = caught === 0 ? '' : say` Its checks filtered out ${count(caught, 'answer')}.`;
   const corrected = stepsIn('correct', trace).filter(({ detail }) => detail.corrected === damageOf(detail).sent).length;
-  const code = corrected === 0 ? '' : ` It corrected ${count(corrected, 'answer')}.`;
-  const safe = `Every time that ${client} accepted was within ${Math.ceil(worst / 1000)} ms of true time.`;
-  const gaps = undecided.length === 0 ? '' : ` It got no time in ${undecided.length} of ${rounds}.`;
-  return { safe, text: `${safe}${code}${checks}${gaps}`, result: 'fine', risk };
+  const code = corrected === 0 ? '' : say` It corrected ${count(corrected, 'answer')}.`;
+  const safe = say`Every time that ${client} accepted was within ${Math.ceil(worst / 1000)} ms of true time.`;
+  const gaps = undecided.length === 0 ? '' : say` It got no time in ${undecided.length} of ${rounds}.`;
+  return { safe, text: say`${safe}${code}${checks}${gaps}`, result: 'fine', risk };
 }
 
 /** A wrong time that passes the checksum and the range check is caught only by a majority that is right. */
@@ -41,7 +42,7 @@ function riskIn({ processes, faults, duration }: Scenario): Risk | undefined {
   const text =
     servers.length === 1
       ? 'The only server tells a wrong time, and no other can outvote it.'
-      : `${length} of ${servers.length} servers tell a wrong time, so a majority can agree on one.`;
+      : say`${length} of ${servers.length} servers tell a wrong time, so a majority can agree on one.`;
   return { text, damage: wrongTime.id };
 }
 

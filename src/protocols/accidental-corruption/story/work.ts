@@ -1,5 +1,6 @@
 /** The client is there to learn the time, round after round. */
 
+import { say, type Words } from '#say';
 import { count, timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -32,8 +33,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     wait: 'The longest wait for a time',
     tell: ({ waiting, done }) =>
       waiting > 0
-        ? `${client} has got no time since it asked at ${timeText(jobs.at(-1)?.from ?? 0)}.`
-        : `${client} accepted a time in ${count(done, 'round')}.`,
+        ? say`${client} has got no time since it asked at ${timeText(jobs.at(-1)?.from ?? 0)}.`
+        : say`${client} accepted a time in ${count(done, 'round')}.`,
   };
   return [times, runningWork(world, [client], 'Nobody asks for the time any more.')];
 }
@@ -54,13 +55,13 @@ export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
   ];
 }
 
-export function whyUndecided(answers: number, { processes }: Scenario): string {
+export function whyUndecided(answers: number, { processes }: Scenario): Words {
   const servers = processes.length - 1;
-  if (answers === 0) return 'No valid answer came in time.';
-  const valid = `${answers} of ${servers} servers gave a valid answer in time`;
+  if (answers === 0) return say`No valid answer came in time.`;
+  const valid = say`${answers} of ${servers} servers gave a valid answer in time`;
   return 2 * answers <= servers
-    ? `Only ${valid}, which is not a majority.`
-    : `${valid}, but fewer than ${Math.floor(servers / 2) + 1} agreed.`;
+    ? say`Only ${valid}, which is not a majority.`
+    : say`${valid}, but fewer than ${Math.floor(servers / 2) + 1} agreed.`;
 }
 
 export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
@@ -68,12 +69,12 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   const [failed] = stepsIn('undecided', trace, { process, latest: 1 });
   if (failed !== undefined && trace.steps('accept', failed.id).length === 0)
     return {
-      text: `The round that ended at ${timeText(failed.at)} failed. ${whyUndecided(failed.detail.answers, scenario)}`,
+      text: say`The round that ended at ${timeText(failed.at)} failed. ${whyUndecided(failed.detail.answers, scenario)}`,
       assumes: [isIntact, isPlausible, isMajority],
-      plain: `The round that ended at ${timeText(failed.at)} failed.`,
+      plain: say`The round that ended at ${timeText(failed.at)} failed.`,
       needs: servers,
     };
-  const text = `${process} has ${count(offers.length, 'valid answer')}, and decides when its timeout ends.`;
+  const text = say`${process} has ${count(offers.length, 'valid answer')}, and decides when its timeout ends.`;
   return isCollecting
     ? {
         text,

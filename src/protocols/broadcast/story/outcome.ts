@@ -1,4 +1,5 @@
 /** How a chat ends. */
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -51,33 +52,36 @@ function riskIn(members: readonly Member[], survivors: readonly Member[]): Risk 
   if (first === undefined || members.length < 3) return undefined;
   const { order, relay } = first.setup.options;
   if (order !== 'causal' && order !== 'total' && members.some(readsOthersReply))
-    return { text: `In ${ORDER_TITLES[order]}, a member can read a reply before its question.`, damage: replyFirst.id };
+    return {
+      text: say`In ${ORDER_TITLES[order]}, a member can read a reply before its question.`,
+      damage: replyFirst.id,
+    };
   const canDisagree = survivors.length > 1 && survivors.some(({ chat }) => chat.length > 0);
   return canDisagree && (order === 'best-effort' || !relay)
     ? { text: 'Without relays, a member misses a message if its one copy is lost.', damage: lostCopy.id }
     : undefined;
 }
 
-function tellAgreement([first, ...others]: readonly Member[], all: number): string {
+function tellAgreement([first, ...others]: readonly Member[], all: number): Words {
   if (!first?.chat.length)
     return 'No surviving member has read a message. A crashed sender’s message may reach nobody.';
   if (others.length === 0)
-    return `Only ${first.setup.id} is left, and has read ${count(first.chat.length, 'message')}.`;
-  return `All ${others.length + 1 < all ? 'surviving ' : ''}members have read the same messages in the same order.`;
+    return say`Only ${first.setup.id} is left, and has read ${count(first.chat.length, 'message')}.`;
+  return say`All ${others.length + 1 < all ? 'surviving ' : ''}members have read the same messages in the same order.`;
 }
 
 function forgotten({ setup: { id }, chat }: Member, { trace }: EndedRun): OutcomeTelling | undefined {
   const lost = stepsIn('deliver', trace, { process: id }).length - chat.length;
   return lost > 0
-    ? { result: 'allowed', text: `The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
+    ? { result: 'allowed', text: say`The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
     : undefined;
 }
 
-function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): OutcomeTelling {
+function harm({ setup }: Member, text: Words, allowedBy: readonly Order[]): OutcomeTelling {
   const { order } = setup.options;
   return {
     result: 'allowed',
-    text: allowedBy.includes(order) ? `${text} That is allowed in ${ORDER_TITLES[order]}.` : text,
+    text: allowedBy.includes(order) ? say`${text} That is allowed in ${ORDER_TITLES[order]}.` : text,
     assumes: TURNS,
     plain: text,
   };
@@ -88,14 +92,14 @@ export function misread(state: Member): OutcomeTelling | undefined {
   const chat = state.chat.slice(0);
   for (const [place, post] of chat.entries()) {
     const earlier = chat.slice(0, place).find(({ sender, number }) => sender === post.sender && number >= post.number);
-    if (earlier?.number === post.number) return harm(state, `${who} read "${post.text}" more than once.`, []);
+    if (earlier?.number === post.number) return harm(state, say`${who} read "${post.text}" more than once.`, []);
     if (earlier) {
-      const text = `${who} read "${earlier.text}" before "${post.text}", which ${post.sender} sent first.`;
+      const text = say`${who} read "${earlier.text}" before "${post.text}", which ${post.sender} sent first.`;
       return harm(state, text, ['best-effort', 'reliable', 'total']);
     }
     if (!lacksQuestion(chat, place)) continue;
     const when = chat.some((one) => idOf(one) === post.replyTo) ? 'before' : 'without';
-    return harm(state, `${who} read the reply "${post.text}" ${when} its question.`, [
+    return harm(state, say`${who} read the reply "${post.text}" ${when} its question.`, [
       'best-effort',
       'reliable',
       'fifo',
@@ -112,7 +116,7 @@ function missing(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | 
   const isUnrelayed = isRead && !stateIn(member, world, reader)?.received.get(id) && !lastSent('Relay', trace);
   return {
     result: verdicts.some(({ holds }) => holds === false) ? 'allowed' : 'open',
-    text: `<fault>${reader} has not read</fault> "${text}"${isRead ? ', although another member has' : ''}.${isUnrelayed ? ' The direct copy did not arrive, and nobody relays the message.' : ''}`,
+    text: say`<fault>${reader} has not read</fault> "${text}"${isRead ? say`, although another member has` : ''}.${isUnrelayed ? say` The direct copy did not arrive, and nobody relays the message.` : ''}`,
     isKey: true,
     focus: {
       missing: { type: isRead ? 'Post' : 'Submit', to: isRead ? reader : trace.lanes },
@@ -133,11 +137,10 @@ function differing(first: Member, other: Member, { trace }: EndedRun): OutcomeTe
   const place = ours.findIndex((post, index) => idOf(post) !== ids[index]);
   if (place < 0) return undefined;
   const posts = [ours, theirs].flatMap((chat) => chat[place] ?? []);
-  const settled = `${first.setup.id} delivered "${ours[place]?.text}" before "${theirs[place]?.text}"`;
-  const fault = `${other.setup.id} the other way round`;
+  const settled = say`${first.setup.id} delivered "${ours[place]?.text}" before "${theirs[place]?.text}"`;
   const to = [first.setup.id, other.setup.id];
   return {
-    ...harm(first, `<settled>${settled}</settled>, and <fault>${fault}</fault>.`, [
+    ...harm(first, say`<settled>${settled}</settled>, and <fault>${other.setup.id} the other way round</fault>.`, [
       'best-effort',
       'reliable',
       'fifo',

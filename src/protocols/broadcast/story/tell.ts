@@ -1,4 +1,5 @@
 /** The moments of a chat: who says what, what is held back, and what each member reads. */
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -48,14 +49,14 @@ export const tell = narration<typeof messages, typeof steps>({
 function ofSubmission({ who, detail: { text }, scenario }: AtStep<Named>): Telling | undefined {
   if (scenario.options.order !== 'total' || who === scenario.processes[0]) return undefined;
   return {
-    text: `${who} submits "${text}" to the sequencer, to get a position for it.`,
+    text: say`${who} submits "${text}" to the sequencer, to get a position for it.`,
     title: `${who} submits ${text}`,
   };
 }
 
 function ofCopy({ who, payload, decided }: AtArrival<Post>): Telling | undefined {
   if (!decided(ignoresCopy)?.result) return undefined;
-  const text = `${who} gets "${payload.text}" again through a relay, and ignores this copy.`;
+  const text = say`${who} gets "${payload.text}" again through a relay, and ignores this copy.`;
   return { text, title: 'A copy is ignored', weight: 'detail', focus: { chain: 1 } };
 }
 
@@ -66,16 +67,16 @@ function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<
   const first = statesIn(member, world())
     .flatMap(({ chat }) => chat.slice(0))
     .find(({ position, number, sender }) => awaited === `#${position}` || awaited === `message ${number} of ${sender}`);
-  const fault = `${first ? `"${first.text}"` : awaited} must be delivered first`;
+  const fault = say`${first ? `"${first.text}"` : awaited} must be delivered first`;
   const [rule, why] = held.position
-    ? [totalTurn, `${scenario.processes[0]}, the sequencer, numbered them in that order`]
+    ? [totalTurn, say`${scenario.processes[0]}, the sequencer, numbered them in that order`]
     : held.needs
-      ? [causalTurn, `The vector [${held.needs}] says that ${held.sender} had seen it`]
-      : [fifoTurn, `${held.sender} sent it first, and FIFO broadcast keeps that order`];
+      ? [causalTurn, say`The vector [${held.needs}] says that ${held.sender} had seen it`]
+      : [fifoTurn, say`${held.sender} sent it first, and FIFO broadcast keeps that order`];
   const missing = copiesOf(first && idOf(first), who);
   return {
-    text: `${who} receives "${text}" but <now>holds it back</now>: <fault>${fault}</fault>. ${why}.`,
-    plain: `${who} holds "${text}" back.`,
+    text: say`${who} receives "${text}" but <now>holds it back</now>: <fault>${fault}</fault>. ${why}.`,
+    plain: say`${who} holds "${text}" back.`,
     title: `${who} holds ${text}`,
     weight: 'key',
     focus: { chain: 1, effects: false, missing, also: held.needs && [{ ...missing, to: [held.sender, who] }] },
@@ -105,7 +106,7 @@ function ofRepetition({ who, post, isRelayed, past, decided }: AtDelivery): Tell
   if (!decided(ignoresCopy)?.departs) return undefined;
   const notes = deliveriesOf(past, who, [post]).map(({ id }) => ({ event: id, words: '', tone: 'now' }) as const);
   return {
-    text: `${who} gets another copy${isRelayed ? ' through a relay' : ''}, does not recognize it, and <fault>delivers "${post.text}" again</fault>.`,
+    text: say`${who} gets another copy${isRelayed ? say` through a relay` : ''}, does not recognize it, and <fault>delivers "${post.text}" again</fault>.`,
     title: 'Delivered again',
     weight: 'harm',
     focus: { effects: false, also: [copiesOf(idOf(post), who)], notes: notes.slice(0, 1) },
@@ -120,7 +121,7 @@ function ofEarlyReply(at: AtDelivery): Telling | undefined {
   return {
     ...unordered(
       at,
-      `${who} delivers <now>the reply "${post.text}"</now> but still <fault>lacks the question</fault>.`,
+      say`${who} delivers <now>the reply "${post.text}"</now> but still <fault>lacks the question</fault>.`,
     ),
     title: 'The reply is first',
     weight: 'harm',
@@ -132,11 +133,11 @@ function ofOvertaking(at: AtDelivery): Telling | undefined {
   const { who, post, earlier, past } = at;
   const previous = idOf({ ...post, number: post.number - 1 });
   if (post.number === 1 || earlier.some((one) => idOf(one) === previous)) return undefined;
-  const fault = `still lacks "${lastStep('broadcast', past, ({ detail }) => detail.id === previous)?.detail.text}"`;
+  const fault = say`still lacks "${lastStep('broadcast', past, ({ detail }) => detail.id === previous)?.detail.text}"`;
   return {
     ...unordered(
       at,
-      `${who} <now>delivers "${post.text}"</now> but <fault>${fault}</fault>, which ${post.sender} sent first.`,
+      say`${who} <now>delivers "${post.text}"</now> but <fault>${fault}</fault>, which ${post.sender} sent first.`,
     ),
     title: 'Out of order',
     weight: 'harm',
@@ -144,7 +145,7 @@ function ofOvertaking(at: AtDelivery): Telling | undefined {
   };
 }
 
-function unordered({ order, decided }: AtDelivery, plain: string): Telling {
+function unordered({ order, decided }: AtDelivery, plain: Words): Telling {
   const why = TURNS.some((rule) => decided<unknown, boolean>(rule)?.departs)
     ? 'No queue holds it back.'
     : WHY_UNORDERED[order];
@@ -158,9 +159,9 @@ function ofOwnFirst({ who, post, earlier, scenario, past }: AtDelivery): Telling
   const [sequencer = ''] = scenario.processes;
   const [first, second] = deliveriesOf(past, sequencer, [own, post]);
   if (first?.detail.id !== idOf(post) || second === undefined) return undefined;
-  const fault = `delivered "${own.text}" without waiting for its number`;
+  const fault = say`delivered "${own.text}" without waiting for its number`;
   return {
-    text: `${who} <fault>${fault}</fault>. ${sequencer}, the sequencer, <settled>put "${post.text}" first</settled>, so their chats differ.`,
+    text: say`${who} <fault>${fault}</fault>. ${sequencer}, the sequencer, <settled>put "${post.text}" first</settled>, so their chats differ.`,
     title: 'The chats differ',
     weight: 'harm',
     focus: { chain: 1, effects: false, notes: orderNotes(past, sequencer, who, [own, post]) },
@@ -171,13 +172,13 @@ function ofReading({ who, post, earlier, isRelayed, scenario }: AtDelivery): Tel
   const { text, sender, position } = post;
   if (position !== undefined && who === scenario.processes[0] && !isRelayed)
     return {
-      text: `${who}, the sequencer, gives "${text}" position ${position} and sends it to all.`,
+      text: say`${who}, the sequencer, gives "${text}" position ${position} and sends it to all.`,
       title: `${text} is #${position}`,
       assumes: [totalTurn],
     };
   if (sender === who && position === undefined && !isRelayed) {
     return {
-      text: `${who} <now>broadcasts "${text}"</now> and delivers it at once.`,
+      text: say`${who} <now>broadcasts "${text}"</now> and delivers it at once.`,
       title: `${who} says ${text}`,
       assumes: TURNS,
     };
@@ -189,16 +190,16 @@ function ofReading({ who, post, earlier, isRelayed, scenario }: AtDelivery): Tel
   };
   const before = earlier.at(-1);
   if (before !== undefined || !isRelayed) {
-    const place = before ? `after ${before.replyTo === idOf(post) ? 'its reply ' : ''}"${before.text}" in` : 'to';
+    const place = before ? say`after ${before.replyTo === idOf(post) ? 'its reply ' : ''}"${before.text}" in` : 'to';
     return {
       ...reading,
-      text: `${who} delivers <now>"${text}"</now> ${place} the chat.${isRelayed ? ' It came through a relay.' : ''}`,
+      text: say`${who} delivers <now>"${text}"</now> ${place} the chat.${isRelayed ? say` It came through a relay.` : ''}`,
     };
   }
   const missing = copiesOf(idOf(post), who);
   return {
     ...reading,
-    text: `The direct copy has not reached ${who}. But every member passes on what it receives, so ${who} gets <now>"${text}"</now> through a relay.`,
+    text: say`The direct copy has not reached ${who}. But every member passes on what it receives, so ${who} gets <now>"${text}"</now> through a relay.`,
     weight: 'key',
     focus: { effects: false, missing, also: [{ ...missing, to: undefined }], key: 'Relay' },
   };

@@ -1,4 +1,5 @@
 /** Why a member has a message although a copy was lost or late, or why it has not. */
+import { say, type Words } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -41,17 +42,17 @@ export const tolerance: Tolerance = {
     );
     if (!copies.every(({ isSpare }) => isSpare)) return fault.kind !== 'delay' && harmful(tellMissed(copies, run));
     return relayed
-      ? `Every member relays what it receives, so ${relayed.to} still gets "${relayed.post.text}".`
-      : `Only spare copies are ${fault.kind === 'delay' ? 'late' : 'lost'}: the receiver gets each message another way.`;
+      ? say`Every member relays what it receives, so ${relayed.to} still gets "${relayed.post.text}".`
+      : say`Only spare copies are ${fault.kind === 'delay' ? 'late' : 'lost'}: the receiver gets each message another way.`;
   },
 };
 
-function tellMissed(copies: readonly Copy[], { scenario, trace, world }: FaultedRun): string | false {
+function tellMissed(copies: readonly Copy[], { scenario, trace, world }: FaultedRun): Words | false {
   const options = statesIn(member, world)[0]?.setup.options;
   const missed = copies.find(({ first }) => first === undefined);
   if (missed === undefined || trace.streams) return false;
   const isUnrelayed = options?.order === 'best-effort' || !options?.relay || scenario.flaws.includes('no-relay');
-  return isUnrelayed && `${missed.to} is sent only one copy of "${missed.post.text}", because nobody relays it.`;
+  return isUnrelayed && say`${missed.to} is sent only one copy of "${missed.post.text}", because nobody relays it.`;
 }
 
 function postAt(trace: Trace, send: EventId): Post | undefined {
@@ -72,12 +73,12 @@ function copyOf(send: EventId, { scenario, trace }: RunSoFar): Copy | undefined 
   return { send, post, to, first, isSpare: to === origin || (first !== undefined && first !== send) };
 }
 
-function tellSentBefore(fault: Fault, trace: Trace): string | false {
+function tellSentBefore(fault: Fault, trace: Trace): Words | false {
   if (fault.kind !== 'crash') return false;
   const { process, at, until = Infinity } = fault;
   const arrives = eventsOfKind(trace, 'receive').some(
     (id) =>
       trace.word(id) === 'Post' && trace.lanes[trace.from(id)] === process && at < trace.at(id) && trace.at(id) < until,
   );
-  return arrives && `The copies that ${process} has already sent arrive although it is down.`;
+  return arrives && say`The copies that ${process} has already sent arrive although it is down.`;
 }

@@ -1,5 +1,6 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -36,7 +37,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     wait: 'The wait for one delivery',
     tell: () =>
       missing.length === 0
-        ? `All ${world.processes.some(({ status }) => status === 'crashed') ? 'surviving ' : ''}members have read the same messages.`
+        ? say`All ${world.processes.some(({ status }) => status === 'crashed') ? 'surviving ' : ''}members have read the same messages.`
         : tellMissing(missing, all.length),
   };
   // A silent group is out of service only if somebody was to speak.
@@ -50,12 +51,12 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   ];
 }
 
-function tellMissing(missing: readonly Delivery[], all: number): string {
+function tellMissing(missing: readonly Delivery[], all: number): Words {
   const readers = [...new Set(missing.map(({ reader }) => reader))];
   const texts = [...new Map(missing.map(({ id, text }) => [id, `"${text}"`])).values()];
   if (texts.length > 2 || readers.length * texts.length !== missing.length)
-    return `${missing.length} of ${all} deliveries are missing.`;
-  return `${listOf(readers)} ${readers.length === 1 ? 'has' : 'have'} not read ${texts.join(' or ')}.`;
+    return say`${missing.length} of ${all} deliveries are missing.`;
+  return say`${listOf(readers)} ${readers.length === 1 ? 'has' : 'have'} not read ${texts.join(' or ')}.`;
 }
 
 export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
@@ -76,7 +77,7 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   const state = stateIn(member, world, process);
   const [held] = state?.queue ?? [];
   const others = scenario.processes.filter((id) => id !== process);
-  const holds = state && held && `${process} holds "${held.text}" back, and waits for ${awaitedBy(state, held)}.`;
+  const holds = state && held && say`${process} holds "${held.text}" back, and waits for ${awaitedBy(state, held)}.`;
   const due = deliveriesIn(world, trace).find(
     ({ id, reader, until }) =>
       reader === process && until === undefined && !state?.queue.some((post) => idOf(post) === id),
@@ -85,9 +86,9 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   if (due === undefined) return undefined;
   if (!due.isRead && state?.setup.options.order === 'total')
     return {
-      text: `The sequencer has not given "${due.text}" a position.`,
+      text: say`The sequencer has not given "${due.text}" a position.`,
       assumes: [totalTurn],
-      plain: `The sequencer has not delivered "${due.text}".`,
+      plain: say`The sequencer has not delivered "${due.text}".`,
       needs: scenario.processes.slice(0, 1),
       via: due.sender,
     };
@@ -95,7 +96,7 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
     .flatMap((flight) => (flight.to === process && messageOf(flight)) || [])
     .some(({ payload }) => idOf(payload) === due.id);
   return {
-    text: joined([holds, `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`]),
+    text: joined([holds, say`${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`]),
     needs: others,
   };
 }

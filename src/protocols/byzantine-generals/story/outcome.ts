@@ -1,5 +1,6 @@
 /** Whether the loyal generals decide, and do the same. */
 
+import { say } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
@@ -53,9 +54,9 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     const reason =
       isTooFew &&
       hasOnlyLies(trace) &&
-      `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`;
+      say`It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`;
     const risk = reason ? { text: reason, damage: disagreement.id } : (excessRisk(world, run) ?? shortageRisk(world));
-    const plain = `<fault>The loyal generals disagree</fault>: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`;
+    const plain = say`<fault>The loyal generals disagree</fault>: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`;
     return {
       result: 'allowed',
       text: joined([plain, risk?.text]),
@@ -70,14 +71,17 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const value = attack.length > 0 ? 'attack' : 'retreat';
   const out = loyalWith(undefined, world, run);
   if (decided.length === 1 && out.length === 0)
-    return { result: 'fine', text: `${decided[0]}, the only loyal general, ${value}s. It has nobody to agree with.` };
-  const settled = out.length > 0 ? tellDeed(decided, value) : `All loyal generals ${value}`;
+    return {
+      result: 'fine',
+      text: say`${decided[0]}, the only loyal general, ${value}s. It has nobody to agree with.`,
+    };
+  const settled = out.length > 0 ? tellDeed(decided, value) : say`All loyal generals ${value}`;
   const despite =
-    traitors > 0 && haveAllActed(world, run) ? `, despite ${count(traitors, 'traitor')} among ${all} generals` : '';
+    traitors > 0 && haveAllActed(world, run) ? say`, despite ${count(traitors, 'traitor')} among ${all} generals` : '';
   const text = joined([
-    `<settled>${settled}</settled>${out.length > 0 ? '' : despite}.`,
-    out.length > 0 && `${listOf(out)} crashed before deciding.`,
+    say`<settled>${settled}</settled>${out.length > 0 ? '' : despite}.`,
+    out.length > 0 && say`${listOf(out)} crashed before deciding.`,
   ]);
   const risk = decided.length > 1 ? (excessRisk(world, run) ?? shortageRisk(world)) : undefined;
-  return { result: 'fine', text, safe: `${settled}.`, risk };
+  return { result: 'fine', text, safe: say`${settled}.`, risk };
 }

@@ -1,4 +1,5 @@
 /** Whether a run has more faulty generals, or fewer generals, than the algorithm needs for its promise. */
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import { type ProcessId, type Risk, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
@@ -24,22 +25,22 @@ export function excessRisk(world: World, run: RunSoFar): Risk | undefined {
   if (commander === undefined || faulty.length <= commander.traitors) return undefined;
   // Nobody can forge the order of a loyal commander, however many try.
   if (commander.signed && !faulty.includes(commander.id)) return undefined;
-  const text = `${tellFaulty(faulty, world, run)}, but agreement is promised only with up to m = ${count(commander.traitors, 'faulty general')}.`;
+  const text = say`${tellFaulty(faulty, world, run)}, but agreement is promised only with up to m = ${count(commander.traitors, 'faulty general')}.`;
   return { text, damage: disagreement.id };
 }
 
-function tellFaulty(faulty: readonly ProcessId[], { at }: World, { scenario, trace }: RunSoFar): string {
-  if (faulty.length > 3) return `${faulty.length} generals lie, fail or are late`;
+function tellFaulty(faulty: readonly ProcessId[], { at }: World, { scenario, trace }: RunSoFar): Words {
+  if (faulty.length > 3) return say`${faulty.length} generals lie, fail or are late`;
   const traitors = faulty.filter((id) => traitorsIn(scenario, at).has(id));
   const others = faulty.filter((id) => !traitors.includes(id));
   const failed = others.filter((process) => stepsIn('decide', trace, { process }).length === 0);
   const late = others.filter((id) => !failed.includes(id));
-  const part = (ids: readonly ProcessId[], one: string, many: string) =>
-    ids.length === 0 ? [] : [`${listOf(ids)} ${ids.length === 1 ? one : many}`];
+  const part = (ids: readonly ProcessId[], one: Words, many: Words) =>
+    ids.length === 0 ? [] : [say`${listOf(ids)} ${ids.length === 1 ? one : many}`];
   return listOf([
-    ...part(traitors, 'is a traitor', 'are traitors'),
+    ...part(traitors, say`is a traitor`, 'are traitors'),
     ...part(failed, 'fails', 'fail'),
-    ...part(late, 'is not heard in time', 'are not heard in time'),
+    ...part(late, say`is not heard in time`, say`are not heard in time`),
   ]);
 }
 
@@ -48,6 +49,6 @@ export function shortageRisk(world: World): Risk | undefined {
   if (commander === undefined) return undefined;
   const { signed, processes, traitors } = commander;
   if (signed || processes.length > 3 * traitors) return undefined;
-  const text = `Without signatures it takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}, and there are only ${processes.length}.`;
+  const text = say`Without signatures it takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}, and there are only ${processes.length}.`;
   return { text, damage: disagreement.id };
 }

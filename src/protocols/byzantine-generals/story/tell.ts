@@ -1,5 +1,6 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
 
+import { say, type Words } from '#say';
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
@@ -43,7 +44,7 @@ export const tell = narration<typeof messages, typeof steps>({
     relay: (at) => (at.detail.path.length === 1 ? ofOrders(at) : ofRelays(at)),
     late: ofLate,
     refuse: (at) => ({
-      text: `${at.detail.from} <fault>has changed the order</fault>, but it cannot forge a signature: ${at.who} rejects it.`,
+      text: say`${at.detail.from} <fault>has changed the order</fault>, but it cannot forge a signature: ${at.who} rejects it.`,
       title: 'A forgery fails',
       weight: 'key',
       rule: isGenuine,
@@ -84,12 +85,15 @@ function ofOrders({ who, world }: Occasion): Telling | undefined {
   const isLong = orders.length === world().processes.length - 1 && orders.length > 4;
   if (attack !== '' && retreat !== '')
     return {
-      text: `<fault>${who} is a traitor</fault>: it orders ${attack} to attack, but ${isLong ? 'the others' : retreat} to retreat.`,
+      text: say`<fault>${who} is a traitor</fault>: it orders ${attack} to attack, but ${isLong ? 'the others' : retreat} to retreat.`,
       title: 'Two different orders',
       covers: (one) => one.kind === 'corrupt' && one.process === who,
     };
   return (
-    orders[0] && { text: `${who} orders ${attack || retreat} <now>to ${orders[0]?.value}</now>.`, title: 'The order' }
+    orders[0] && {
+      text: say`${who} orders ${attack || retreat} <now>to ${orders[0]?.value}</now>.`,
+      title: 'The order',
+    }
   );
 }
 
@@ -104,11 +108,11 @@ function ofRelays({ event, detail, world }: AtStep<{ path: Path }>): Telling {
     };
   const { from, path, value } = lies[0];
   const listeners = lies.flatMap((one) => (keyOf(one.path) === keyOf(path) && one.value === value ? [one.to] : []));
-  const fault = `${from} lies`;
+  const fault = say`${from} lies`;
   const lie = { type: 'Relay', from, to: listeners, where: (one: Report) => keyOf(one.path) === keyOf(path) };
   return {
-    text: `<fault>${fault}</fault>: it tells ${listOf(listeners)} that ${path.at(-2)} said ${value}.`,
-    plain: `${fault}: it reports the opposite of what it has noted.`,
+    text: say`<fault>${fault}</fault>: it tells ${listOf(listeners)} that ${path.at(-2)} said ${value}.`,
+    plain: say`${fault}: it reports the opposite of what it has noted.`,
     assumes: [isInTime],
     title: fault,
     despite: [relaysAgain],
@@ -125,7 +129,7 @@ function isLie({ path, value }: Report, sender: General | undefined): boolean {
 function ofLate({ who, detail: { from, path }, past }: AtStep<{ from: string; path: Path }>): Telling | undefined {
   if (reportsOf(past, past.length).get(reportKey(path, who))?.outcome !== 'late') return undefined;
   return {
-    text: `${from}’s ${path.length === 1 ? 'order' : 'report'} reaches ${who} <fault>after the round</fault>. It counts as not sent: a slow general looks like a silent traitor.`,
+    text: say`${from}’s ${path.length === 1 ? 'order' : 'report'} reaches ${who} <fault>after the round</fault>. It counts as not sent: a slow general looks like a silent traitor.`,
     title: 'A late report',
     weight: 'key',
     rule: isInTime,
@@ -139,18 +143,18 @@ function ofReport(at: AtArrival<Report>): Telling | undefined {
   const [commander = ''] = payload.path;
   const state = stateIn(general, world(), who);
   if (state === undefined || state.decision !== undefined || traitorsIn(scenario, event.at).has(who)) return undefined;
-  const differing = (text: string) => ({ text, title: 'The reports differ', focus: heardBy(at) });
+  const differing = (text: Words) => ({ text, title: 'The reports differ', focus: heardBy(at) });
   if (state.orders.length > 1)
     return departed(isGenuine, who)
-      ? differing(`${who} checks no signatures, and now holds two different orders in the name of ${commander}.`)
-      : differing(`${who} holds two orders signed by ${commander}: ${commander} is a traitor.`);
+      ? differing(say`${who} checks no signatures, and now holds two different orders in the name of ${commander}.`)
+      : differing(say`${who} holds two orders signed by ${commander}: ${commander} is a traitor.`);
   const said = own(state.heard, commander);
   const reported = own(state.heard, keyOf(payload.path));
   if (payload.path.length > 2 || !said || !reported || said === reported) return undefined;
   const wasOrdered = reportsOf(past, past.length).get(reportKey([commander], from))?.outcome === 'heard';
-  const reason = wasOrdered ? 'One of them lies, but which?' : `${from} got no order in time.`;
-  const plain = `${commander} told ${who}: ${said}. ${from} says ${commander} said ${reported}.`;
-  return { ...differing(`${plain} ${reason}`), plain, assumes: [isInTime] };
+  const reason = wasOrdered ? say`One of them lies, but which?` : say`${from} got no order in time.`;
+  const plain = say`${commander} told ${who}: ${said}. ${from} says ${commander} said ${reported}.`;
+  return { ...differing(say`${plain} ${reason}`), plain, assumes: [isInTime] };
 }
 
 /** Told in full by one lieutenant. What a traitor decides means nothing, so only loyal generals are named. */
@@ -163,13 +167,13 @@ function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
   if (state === undefined || order === undefined) return undefined;
   const agreeing = done.flatMap(({ id, decision }) => (decision === order ? id : []));
   const odd = done.find(({ decision }) => decision !== order);
-  const deed = `${tellDeed(agreeing, order)}${agreeing.length === 1 && done.length === loyal.length ? ' alone' : ''}.`;
+  const deed = say`${tellDeed(agreeing, order)}${agreeing.length === 1 && done.length === loyal.length ? ' alone' : ''}.`;
   if (state !== (odd ?? done.find((one) => !commands(one))))
     return odd && { text: deed, plain: deed, title: 'No agreement' };
   const reason = reasonOf(at, state, detail.value);
   const fault = tellLiars(past);
   const telling = {
-    plain: odd ? `${tellDeed([who], detail.value)}, but ${deed}` : deed,
+    plain: odd ? say`${tellDeed([who], detail.value)}, but ${deed}` : deed,
     assumes: [isInTime, isGenuine],
     // Without reports, the reason is that the general obeys.
     despite: state.round > 1 ? [relaysAgain, attackWins] : [relaysAgain],
@@ -180,25 +184,25 @@ function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
   if (done.length < loyal.length) return { ...telling, text: reason, title: 'Some decide' };
   const agreed = { ...telling, title: 'They agree', weight: 'key' } as const;
   const focus = state.round <= 2 || state.signed ? agreed.focus : { ...agreed.focus, counted: undefined };
-  return { ...agreed, text: joined([fault, reason, `<settled>All loyal generals ${order}</settled>.`]), focus };
+  return { ...agreed, text: joined([fault, reason, say`<settled>All loyal generals ${order}</settled>.`]), focus };
 }
 
-function tellLiars(past: Trace): string | undefined {
+function tellLiars(past: Trace): Words | undefined {
   const lies = [...reportsOf(past, past.length).values()].filter(({ isLie, value }) => isLie && value !== undefined);
   if (lies.length === 0 || !hasOnlyLies(past)) return undefined;
   const liars = listOf([...new Set(lies.map(({ from }) => from))]);
   const isInVain = lies.every(({ outcome }) => outcome === 'rejected');
-  return `<fault>${liars} lied${isInVain ? ', but could not forge a signature' : ''}.</fault>`;
+  return say`<fault>${liars} lied${isInVain ? say`, but could not forge a signature` : ''}.</fault>`;
 }
 
-function reasonOf({ who, decided, departed }: Occasion, { heard, orders, processes }: General, value: Value): string {
+function reasonOf({ who, decided, departed }: Occasion, { heard, orders, processes }: General, value: Value): Words {
   const [commander = ''] = processes;
   const votes = decided(attackWins)?.facts;
   if (votes === undefined)
-    return `${who} holds ${count(orders.length, 'order')} ${departed(isGenuine, who) ? 'in the name of' : 'signed by'} ${commander}, so it ${value}s.`;
+    return say`${who} holds ${count(orders.length, 'order')} ${departed(isGenuine, who) ? say`in the name of` : 'signed by'} ${commander}, so it ${value}s.`;
   const { attack, retreat } = votes;
-  const gap = own(heard, commander) === undefined && `No order reached ${who} in time, which counts as retreat.`;
-  if (attack + retreat === 1) return gap || `${who} obeys ${commander} without asking the others, so it ${value}s.`;
-  const tie = attack === retreat ? `: a tie means ${value}` : '';
-  return joined([gap, `${who} counts ${attack} attack, ${retreat} retreat${tie}. So it ${value}s.`]);
+  const gap = own(heard, commander) === undefined && say`No order reached ${who} in time, which counts as retreat.`;
+  if (attack + retreat === 1) return gap || say`${who} obeys ${commander} without asking the others, so it ${value}s.`;
+  const tie = attack === retreat ? say`: a tie means ${value}` : '';
+  return joined([gap, say`${who} counts ${attack} attack, ${retreat} retreat${tie}. So it ${value}s.`]);
 }

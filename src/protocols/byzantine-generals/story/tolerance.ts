@@ -1,4 +1,5 @@
 /** Whatever goes wrong at one general is no worse than its treason. */
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
@@ -44,10 +45,10 @@ function ofFaultyGeneral(fault: Fault, run: FaultedRun): Why {
   const { signed, traitors, processes } = commander;
   if (signed && !faulty.includes(commander.id))
     return 'Every loyal lieutenant has the commander’s signed order, and nobody can forge another.';
-  const bound = `${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
-  if (fault.kind === 'corrupt') return `The lieutenants compare what they have heard, and ${bound}.`;
-  if (traitorsIn(run.scenario, fault.at).has(who)) return `${who} is a traitor anyway, and ${bound}.`;
-  return `At worst this makes ${who} look like a traitor, and ${bound}.`;
+  const bound = say`${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
+  if (fault.kind === 'corrupt') return say`The lieutenants compare what they have heard, and ${bound}.`;
+  if (traitorsIn(run.scenario, fault.at).has(who)) return say`${who} is a traitor anyway, and ${bound}.`;
+  return say`At worst this makes ${who} look like a traitor, and ${bound}.`;
 }
 
 /** Beyond the promise, what a lieutenant does without a message explains the decision. */
@@ -56,8 +57,8 @@ function ofSilence(who: ProcessId, { at }: Fault, run: FaultedRun): Why {
   const isTraitor = traitorsIn(scenario, at).has(who);
   const reports = [...reportsOf(trace, trace.length).values()].filter(({ from }) => from === who);
   if (reports.length > 0 && reports.every(({ outcome }) => outcome === 'heard')) return undefined;
-  const rule = 'that does not arrive within its round counts as “retreat”.';
-  const text = isTraitor ? `${who} is a traitor anyway, and a message ${rule}` : `A message ${rule}`;
+  const rule = say`that does not arrive within its round counts as “retreat”.`;
+  const text = isTraitor ? say`${who} is a traitor anyway, and a message ${rule}` : say`A message ${rule}`;
   const disagree = loyalWith('attack', world, run).length > 0 && loyalWith('retreat', world, run).length > 0;
   return isTraitor && !disagree ? text : harmful(text);
 }

@@ -1,4 +1,5 @@
 /** What the generals are for, and what each waits for. */
+import { say } from '#say';
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
@@ -34,7 +35,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
         : { ...job, status: 'waiting' };
     });
   const left = all.filter(({ status }) => status !== 'abandoned');
-  const tell: Work['tell'] = ({ done }) => `${done} of ${count(all.length, 'loyal general')} decided.`;
+  const tell: Work['tell'] = ({ done }) => say`${done} of ${count(all.length, 'loyal general')} decided.`;
   return [{ id: 'decision', jobs: left.length > 0 ? left : all, tell, wait: 'The wait for one decision' }];
 }
 
@@ -52,7 +53,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (state === undefined || state.hasCrashed || state.decision !== undefined) return undefined;
   const paths = state.signed ? [] : pathsTo(state, state.round + 1);
   const needs = [...new Set(paths.flatMap((path) => (own(state.heard, keyOf(path)) ? [] : path.slice(-1))))];
-  const missing = needs.length > 0 && `It has yet to hear from ${listOf(needs)}.`;
-  const plain = `${process} waits for the end of its round.`;
+  const missing = needs.length > 0 && say`It has yet to hear from ${listOf(needs)}.`;
+  const plain = say`${process} waits for the end of its round.`;
   return { text: joined([plain, missing]), plain, assumes: [isInTime], needs };
 }

@@ -1,4 +1,5 @@
 /** The sentence of the moment, for clients and the database. */
+import { say } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { cacheIn, entryOf, mustWait } from '../algorithm/cache-server.ts';
@@ -19,7 +20,7 @@ export const tell = narration<typeof messages, typeof steps>({
     commit: ofCommit,
     bypass: ofBypass,
     retry: ({ who }) => ({
-      text: `${who} has no answer from ${DATABASE}, and asks again.`,
+      text: say`${who} has no answer from ${DATABASE}, and asks again.`,
       title: `${who} asks again`,
     }),
     defer: ofDefer,
@@ -32,13 +33,13 @@ export const tell = narration<typeof messages, typeof steps>({
     crash: ofWriterCrash,
     respond: ofResponse,
     restart({ who }) {
-      const why = 'it keeps values and leases in memory only.';
+      const why = say`it keeps values and leases in memory only.`;
       return who === CACHE
-        ? { text: `${who} restarts empty: ${why}`, consequence: `${who} is empty: ${why}` }
+        ? { text: say`${who} restarts empty: ${why}`, consequence: say`${who} is empty: ${why}` }
         : undefined;
     },
     step({ who, event }) {
-      const text = `${who} has no answer from ${DATABASE} after the last try, and gives up.`;
+      const text = say`${who} has no answer from ${DATABASE} after the last try, and gives up.`;
       return event.name === 'give-up' ? { text, title: `${who} gives up` } : undefined;
     },
   },
@@ -61,16 +62,16 @@ function ofWriterCrash({ who, world, departed }: AtEvent<'crash'>): Telling | un
   const phase = world().processes.find(({ id }) => id === who)?.snapshot.value;
   if (phase !== (deletesFirst ? 'invalidating' : 'updating')) return undefined;
   const consequence = deletesFirst
-    ? `${who} has sent the delete, but not the write.`
-    : `${who} has sent a write to ${DATABASE}, but has not told ${CACHE}.`;
-  return { text: `${who} crashes. ${consequence}`, title: `${who} crashes`, consequence };
+    ? say`${who} has sent the delete, but not the write.`
+    : say`${who} has sent a write to ${DATABASE}, but has not told ${CACHE}.`;
+  return { text: say`${who} crashes. ${consequence}`, title: `${who} crashes`, consequence };
 }
 
 function ofMiss({ who, detail: { key, token } }: AtStep<Detail<'miss'>>): Telling {
   const next =
-    token === null ? `So ${who} asks ${DATABASE}.` : `${who} gets a lease, the permission to fill in the value.`;
+    token === null ? say`So ${who} asks ${DATABASE}.` : say`${who} gets a lease, the permission to fill in the value.`;
   return {
-    text: `${who} finds no ${key} in ${CACHE}: <now>a miss</now>. ${next}`,
+    text: say`${who} finds no ${key} in ${CACHE}: <now>a miss</now>. ${next}`,
     title: `${who} misses`,
     focus: { chain: 2, effects: token === null },
   };
@@ -84,14 +85,14 @@ function ofHit(at: AtResult<'hit'>): Telling {
   const hits = recentSteps('hit', key, past).filter((one) => one.at === event.at && one.detail.value === value);
   const readers = [...new Set(hits.map(({ process }) => process))];
   const isAlone = readers.length === 1;
-  const settled = `${listOf(readers)} ${isAlone ? 'gets' : 'get'} ${itemText(key, value, scenario)} from ${CACHE}`;
+  const settled = say`${listOf(readers)} ${isAlone ? 'gets' : 'get'} ${itemText(key, value, scenario)} from ${CACHE}`;
   const focus = {
     chain: isAlone ? 2 : 0,
     effects: false,
     sends: isAlone ? [] : hits.map(({ id }) => sendBehind(id, past)),
     settled: { type: ['Get', 'Hit'] },
   };
-  const text = `<settled>${settled}</settled>: a hit${isAlone ? '' : ' for each'}.`;
+  const text = say`<settled>${settled}</settled>: a hit${isAlone ? '' : ' for each'}.`;
   const telling = { text, title: `A hit: ${shown(value)}`, focus };
   const fill = recentSteps('store', key, past).findLast(({ id }) => id < sendBehind(event.id, past));
   if (fill === undefined || readers.includes(fill.detail.by) || past.word(past.cause(fill.id)) !== 'Set')
@@ -104,7 +105,7 @@ function ofHit(at: AtResult<'hit'>): Telling {
   ];
   return {
     ...telling,
-    text: `After a miss, <now>${by} asked ${DATABASE} and filled ${CACHE}</now>. Now ${text}`,
+    text: say`After a miss, <now>${by} asked ${DATABASE} and filled ${CACHE}</now>. Now ${text}`,
     focus: { ...focus, also },
   };
 }
@@ -119,8 +120,8 @@ function ofStaleHit({ who, event, detail, scenario, past, departed }: AtResult<'
     !recentSteps('delete', key, past).some((one) => one.id > commit.id && one.id < sendBehind(event.id, past));
   return {
     text: joined([
-      `${who} gets <fault>the old ${itemText(key, value, scenario)}</fault> from ${CACHE}, although ${DATABASE} has ${shown(newer)}.`,
-      isBeforeDelete && `No delete for that write had reached ${CACHE} when it answered.`,
+      say`${who} gets <fault>the old ${itemText(key, value, scenario)}</fault> from ${CACHE}, although ${DATABASE} has ${shown(newer)}.`,
+      isBeforeDelete && say`No delete for that write had reached ${CACHE} when it answered.`,
     ]),
     title: `${who} reads an old value`,
     despite: [commitsFirst, writerDeletes],
@@ -139,7 +140,7 @@ function ofQuery({ detail: { key, by }, past, departed }: AtStep<Detail<'query'>
     return askers.size < 3
       ? undefined
       : {
-          text: `${askers.size} readers have asked ${DATABASE} for the same ${key}: a thundering herd.`,
+          text: say`${askers.size} readers have asked ${DATABASE} for the same ${key}: a thundering herd.`,
           title: 'Many ask the database',
           despite: [mustWait],
           weight: 'key',
@@ -148,9 +149,9 @@ function ofQuery({ detail: { key, by }, past, departed }: AtStep<Detail<'query'>
   const deferred = recentSteps('defer', key, past).filter(({ id, detail }) => id > lease.id && detail.by !== by);
   const others = new Set(deferred.map(({ detail }) => detail.by)).size;
   if (others === 0 || lease.id < filled || queries.filter(({ id }) => id > lease.id).length > 1) return undefined;
-  const settled = `Only ${by} got the lease and asks ${DATABASE}`;
+  const settled = say`Only ${by} got the lease and asks ${DATABASE}`;
   return {
-    text: `${others + 1} readers found no ${key}. <settled>${settled}</settled>. The ${others === 1 ? 'other was' : 'others were'} told <now>to wait</now>.`,
+    text: say`${others + 1} readers found no ${key}. <settled>${settled}</settled>. The ${others === 1 ? 'other was' : 'others were'} told <now>to wait</now>.`,
     title: 'One read for all',
     weight: 'key',
     focus: {
@@ -164,12 +165,12 @@ function ofQuery({ detail: { key, by }, past, departed }: AtStep<Detail<'query'>
 
 function ofFetch({ who, detail: { key, value, fills }, scenario, past }: AtResult<'fetch'>): Telling {
   const bypass = fills ? undefined : recentSteps('bypass', key, past).findLast(({ process }) => process === who);
-  const cause = bypass?.detail.after === 'get' ? `, because no answer came from ${CACHE} in time` : '';
-  const got = `${who} gets ${itemText(key, value, scenario)} from ${DATABASE}`;
+  const cause = bypass?.detail.after === 'get' ? say`, because no answer came from ${CACHE} in time` : '';
+  const got = say`${who} gets ${itemText(key, value, scenario)} from ${DATABASE}`;
   return {
     text: fills
-      ? `${got}, and sends it to ${CACHE} in a set.`
-      : `${got}${cause}. No set follows: a reader fills ${CACHE} only after the answer “miss”.`,
+      ? say`${got}, and sends it to ${CACHE} in a set.`
+      : say`${got}${cause}. No set follows: a reader fills ${CACHE} only after the answer “miss”.`,
     title: `${who} reads ${shown(value)}`,
     focus: { chain: 2, effects: fills },
   };
@@ -177,9 +178,9 @@ function ofFetch({ who, detail: { key, value, fills }, scenario, past }: AtResul
 
 function ofCommit({ detail, scenario, past, world, departed }: AtStep<Detail<'commit'>>): Telling {
   const { key, value, by, request } = detail;
-  const settled = `writes ${itemText(key, value, scenario)}`;
+  const settled = say`writes ${itemText(key, value, scenario)}`;
   const focus = { chain: 1, effects: false, settled: { type: 'Update' } };
-  const plain = { text: `${by} <settled>${settled}</settled> to ${DATABASE}.`, title: `${by} ${settled}`, focus };
+  const plain = { text: say`${by} <settled>${settled}</settled> to ${DATABASE}.`, title: `${by} ${settled}`, focus };
   if (!departed(commitsFirst, by)) return plain;
   const entry = entryOf(cacheIn(world()), key);
   const isDeleted = recentSteps('delete', key, past).some(
@@ -187,10 +188,10 @@ function ofCommit({ detail, scenario, past, world, departed }: AtStep<Detail<'co
   );
   const fill = recentSteps('store', key, past).at(-1);
   if (entry.kind !== 'value' || entry.value === value || !isDeleted || fill === undefined) return plain;
-  const fault = `the old ${shown(entry.value)}`;
-  const now = `${by}’s delete`;
+  const fault = say`the old ${shown(entry.value)}`;
+  const now = say`${by}’s delete`;
   return {
-    text: `<now>${now}</now> came before <settled>the write of ${shown(value)}</settled>. In between, ${fill.detail.by} put <fault>${fault}</fault> into ${CACHE}, and it is still there.`,
+    text: say`<now>${now}</now> came before <settled>the write of ${shown(value)}</settled>. In between, ${fill.detail.by} put <fault>${fault}</fault> into ${CACHE}, and it is still there.`,
     title: 'The delete came too early',
     weight: 'harm',
     focus,
@@ -199,9 +200,9 @@ function ofCommit({ detail, scenario, past, world, departed }: AtStep<Detail<'co
 
 function ofBypass({ who, detail: { key, after } }: AtStep<Detail<'bypass'>>): Telling {
   const texts = {
-    get: `${who} has no answer from ${CACHE}, and asks ${DATABASE} instead.`,
-    wait: `${who} was told to wait for ${key} at every try, and now asks ${DATABASE} without a lease.`,
-    write: `${who} has no confirmation from ${CACHE} for the write of ${key}, and goes on without it.`,
+    get: say`${who} has no answer from ${CACHE}, and asks ${DATABASE} instead.`,
+    wait: say`${who} was told to wait for ${key} at every try, and now asks ${DATABASE} without a lease.`,
+    write: say`${who} has no confirmation from ${CACHE} for the write of ${key}, and goes on without it.`,
   };
   return { text: texts[after], title: after === 'write' ? `${who} stops waiting` : `${who} asks ${DATABASE}` };
 }

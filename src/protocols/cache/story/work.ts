@@ -1,4 +1,5 @@
 /** What the cache is for: fewer database reads, without old values that stay. */
+import { say } from '#say';
 import { own } from '../../../core/base/own.ts';
 import { count } from '../../../core/base/words.ts';
 import {
@@ -89,17 +90,22 @@ const CLIENT_WAITS: Readonly<Record<string, readonly [string, ProcessId]>> = {
 export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const pending = stateIn(database, world, who)?.pendingDeletes.size ?? 0;
   if (pending > 0)
-    return { text: `${who} has ${count(pending, 'delete')} that ${CACHE} has not confirmed.`, needs: [CACHE] };
+    return { text: say`${who} has ${count(pending, 'delete')} that ${CACHE} has not confirmed.`, needs: [CACHE] };
   for (const [key, entry] of stateIn(cacheServer, world, who)?.entries.entries() ?? [])
     if (entry.kind === 'lease')
       return {
-        text: `${who} waits for ${entry.holder} to set ${key}, until the lease expires.`,
+        text: say`${who} waits for ${entry.holder} to set ${key}, until the lease expires.`,
         needs: [entry.holder],
       };
   const phase = String(world.processes.find(({ id }) => id === who)?.snapshot.value);
-  const told = `${who} was told to wait`;
+  const told = say`${who} was told to wait`;
   if (phase === 'waiting')
-    return { text: `${told}, because the lease was taken.`, assumes: [mustWait], plain: `${told}.`, needs: [CACHE] };
+    return {
+      text: say`${told}, because the lease was taken.`,
+      assumes: [mustWait],
+      plain: say`${told}.`,
+      needs: [CACHE],
+    };
   const [text, other] = own(CLIENT_WAITS, phase) ?? [];
-  return other === undefined ? undefined : { text: `${who} ${text}.`, needs: [other] };
+  return other === undefined ? undefined : { text: say`${who} ${text}.`, needs: [other] };
 }

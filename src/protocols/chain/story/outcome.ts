@@ -1,5 +1,6 @@
 /** How a run ended for the clients of a chain. */
 
+import { say, type Words } from '#say';
 import { count, joined, roundedLength } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -35,8 +36,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const head = headOf(decidedChain(world));
   const lost = lostWrites(serverIn(world, head), trace).length;
   if (lost > 0) {
-    const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
-    return { result: 'allowed', text: `<fault>${fault}</fault> at ${head}, the head of the chain.` };
+    const fault = say`${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
+    return { result: 'allowed', text: say`<fault>${fault}</fault> at ${head}, the head of the chain.` };
   }
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const mayMiss = reads > 0 && reads < jobs.length && removesLiveServer(run);
@@ -49,11 +50,11 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   }
   const cost =
     scenario.protocol === 'craq' && reads > 0
-      ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
-      : `The slowest took ${roundedLength(longestWait(jobs))}`;
+      ? say`${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
+      : say`The slowest took ${roundedLength(longestWait(jobs))}`;
   return {
     result: 'fine',
-    text: `<settled>Every request was answered</settled>. ${cost}.`,
+    text: say`<settled>Every request was answered</settled>. ${cost}.`,
     risk: risk ?? (reads < jobs.length ? riskOfWipe(run) : undefined),
   };
 }
@@ -65,23 +66,23 @@ function riskOfWipe(run: EndedRun): Risk | undefined {
   if (wiped === undefined || (isController(wiped) && processes.filter(isController).length > 1)) return undefined;
   return {
     text: isController(wiped)
-      ? `${wiped} lost its disk. A control plane that forgets its last chain can announce two chains for one epoch.`
-      : `${wiped} lost its disk. If it becomes the head before it has its data back, acknowledged writes are lost.`,
+      ? say`${wiped} lost its disk. A control plane that forgets its last chain can announce two chains for one epoch.`
+      : say`${wiped} lost its disk. If it becomes the head before it has its data back, acknowledged writes are lost.`,
   };
 }
 
 /** With a slow clock no claim judges the reads. */
-function tellStaleReads({ trace }: EndedRun): string {
+function tellStaleReads({ trace }: EndedRun): Words {
   const stale = countStaleReads(trace);
-  return stale > 0 ? `${count(stale, 'read')} returned an outdated value.` : '';
+  return stale > 0 ? say`${count(stale, 'read')} returned an outdated value.` : '';
 }
 
-function tellRepeat(head: ServerState | undefined): string {
+function tellRepeat(head: ServerState | undefined): Words {
   const requests = new Set<string>();
   const again = head?.history
     .slice(0)
     .find(({ client, request }) => requests.size === requests.add(`${client} ${request}`).size);
-  return again ? `The chain has applied one write of ${again.client} to ${again.key} more than once.` : '';
+  return again ? say`The chain has applied one write of ${again.client} to ${again.key} more than once.` : '';
 }
 
 /** A rule that waits less than the failure timeout has changed the chain before any fault. */

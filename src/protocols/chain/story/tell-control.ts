@@ -1,4 +1,5 @@
 /** The sentences of the control plane, and of a server that takes its place in a new chain. */
+import { say, type Words } from '#say';
 import { joined, listOf, roundedLength } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -33,8 +34,7 @@ export function ofLoneCandidate({ who, world }: Occasion): Telling | undefined {
   const all = controllersIn(world());
   const gap = inReach(world(), who, all).length === 1 && tellGap(world(), chainOf(decidedChain(world())));
   if (!gap) return undefined;
-  const fault = `only 1 of ${all.length} controllers`;
-  const text = `${gap} ${who} asks for votes, but reaches <fault>${fault}</fault>: itself. Without a majority it cannot repair the chain.`;
+  const text = say`${gap} ${who} asks for votes, but reaches <fault>only 1 of ${all.length} controllers</fault>: itself. Without a majority it cannot repair the chain.`;
   return { text, title: 'No majority', weight: 'key' };
 }
 
@@ -44,8 +44,8 @@ export function ofLoneLeader({ who, world }: Occasion): Telling | undefined {
   const reached = inReach(world(), who, all).length;
   const state = stateIn(controlPlane, world(), who);
   if (!state || 2 * reached > all.length || !leads(state) || !proposedChain(state)) return undefined;
-  const fault = `only ${reached} of ${all.length} controllers`;
-  const text = `${who} still acts as leader and proposes a new chain, but its side has <fault>${fault}</fault>. Without a majority it may not announce that chain.`;
+  const fault = say`only ${reached} of ${all.length} controllers`;
+  const text = say`${who} still acts as leader and proposes a new chain, but its side has <fault>${fault}</fault>. Without a majority it may not announce that chain.`;
   return { text, title: 'No majority', weight: 'key', focus: NO_MESSAGES };
 }
 
@@ -54,12 +54,12 @@ export function ofCopy({ who, world }: Occasion): Telling {
   const isLast = statesIn(controlPlane, world()).every(
     (state) => joinPosition({ ...state, configuration }) > configuration.members.length,
   );
-  const asks = `It asks to join the chain${isLast ? ' as the new tail' : ''}.`;
+  const asks = say`It asks to join the chain${isLast ? say` as the new tail` : ''}.`;
   const told = { weight: 'key', focus: { chain: 2, effects: false } } as const;
   const lost = discardedBy(who, world());
   if (lost.length === 0)
-    return { ...told, text: `${who} has copied the data of the tail. ${asks}`, title: `${who} catches up` };
-  const text = `${who} copies the data of the tail, and <fault>discards</fault> ${updatesText(lost)}, which the tail does not have. ${asks}`;
+    return { ...told, text: say`${who} has copied the data of the tail. ${asks}`, title: `${who} catches up` };
+  const text = say`${who} copies the data of the tail, and <fault>discards</fault> ${updatesText(lost)}, which the tail does not have. ${asks}`;
   return { ...told, text, title: `${who} discards ${lost.length === 1 ? 'a write' : 'writes'}` };
 }
 
@@ -86,14 +86,14 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
   const outdated = ofOldChain(at, at.detail);
   if (outdated !== undefined) return outdated;
   if (epoch === 1) {
-    const text = `The servers form a chain. Writes enter at ${chain[0]}, the head, and travel to ${chain.at(-1)}, the tail.`;
+    const text = say`The servers form a chain. Writes enter at ${chain[0]}, the head, and travel to ${chain.at(-1)}, the tail.`;
     return { text, title: 'The chain', focus: NO_MESSAGES };
   }
   const added = controller.configuration.members.find(({ since }) => since === epoch);
   if (added === undefined) return ofRemoval(at, controller);
-  const now = `The chain of epoch ${epoch} is ${chain.join(' → ')}`;
+  const now = say`The chain of epoch ${epoch} is ${chain.join(' → ')}`;
   const next = chain[chain.indexOf(added.id) + 1];
-  const text = `${added.id} has copied the data, so ${who} adds it ${next ? `before ${next}` : 'as the new tail'}. <now>${now}</now>.`;
+  const text = say`${added.id} has copied the data, so ${who} adds it ${next ? say`before ${next}` : say`as the new tail`}. <now>${now}</now>.`;
   return {
     text,
     rule: joinPosition,
@@ -108,7 +108,7 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
 function ofOldChain({ who, world }: Occasion, { epoch, chain }: Announced): Telling | undefined {
   const latest = decidedChain(world());
   if (latest.epoch <= epoch) return undefined;
-  const text = `${who} believes that the chain is ${chain.join(' → ')}, in epoch ${epoch}. But epoch ${latest.epoch} has replaced it with ${chainOf(latest).join(' → ')}.`;
+  const text = say`${who} believes that the chain is ${chain.join(' → ')}, in epoch ${epoch}. But epoch ${latest.epoch} has replaced it with ${chainOf(latest).join(' → ')}.`;
   return { text, title: 'An outdated chain', focus: NO_MESSAGES };
 }
 
@@ -118,11 +118,11 @@ function announcing({ who, event, detail }: AtStep<Announced>) {
 
 function ofSecondChain(at: AtStep<Announced>, rival: FoundStep<Announced>): Telling {
   const { who, detail } = at;
-  const fault = `epoch ${detail.epoch} has two chains`;
+  const fault = say`epoch ${detail.epoch} has two chains`;
   const [first, second] = [rival.detail.chain, detail.chain].map((one) => one.join(' → ') + (one[1] ? '' : ' alone'));
   const harm = { title: 'Two chains in one epoch', weight: 'harm' } as const;
   if (rival.process === who) {
-    const text = `${who} forgot its epochs in a crash, and uses a number again. So <fault>${fault}</fault>: the first was ${first}, the second is ${second}.`;
+    const text = say`${who} forgot its epochs in a crash, and uses a number again. So <fault>${fault}</fault>: the first was ${first}, the second is ${second}.`;
     const also = [rival, { at: at.event.at, detail }].map((one) => ({
       type: 'Configure',
       to: one.detail.chain.at(-1),
@@ -131,7 +131,7 @@ function ofSecondChain(at: AtStep<Announced>, rival: FoundStep<Announced>): Tell
     }));
     return { ...harm, text, focus: { ...NO_MESSAGES, also } };
   }
-  const text = `Without waiting for a majority, ${rival.process} has announced ${first}, and ${who} announces ${second}. So <fault>${fault}</fault>.`;
+  const text = say`Without waiting for a majority, ${rival.process} has announced ${first}, and ${who} announces ${second}. So <fault>${fault}</fault>.`;
   const earlier = { type: 'Configure', from: rival.process, to: rival.detail.chain[0], until: rival.at };
   return { ...harm, text, focus: { ...NO_MESSAGES, also: [earlier, ...announcing(at).also] } };
 }
@@ -150,16 +150,16 @@ function ofRemoval(at: AtStep<Announced>, { member, options }: ControlState): Te
   );
   if (out.length === 0 || isSuspected || isInherited) {
     const why = isSuspected
-      ? `${who} suspects ${listOf(out)}.`
-      : `${who} leads now, and completes the proposal in its log to take ${listOf(out)} out.`;
+      ? say`${who} suspects ${listOf(out)}.`
+      : say`${who} leads now, and completes the proposal in its log to take ${listOf(out)} out.`;
     return {
       ...news,
-      text: joined([out.length > 0 && why, `<now>The chain of epoch ${detail.epoch} is ${row}</now>.`]),
+      text: joined([out.length > 0 && why, say`<now>The chain of epoch ${detail.epoch} is ${row}</now>.`]),
     };
   }
-  const fault = `no heartbeat from ${listOf(out)}`;
+  const fault = say`no heartbeat from ${listOf(out)}`;
   const missing = { type: 'Heartbeat', from: out, since: event.at, words: 'no heartbeat' };
-  const plain = `${who} takes ${listOf(out)} out. The chain of epoch ${detail.epoch} is ${row}.`;
+  const plain = say`${who} takes ${listOf(out)} out. The chain of epoch ${detail.epoch} is ${row}.`;
   const silent = {
     ...news,
     assumes: [isTimedOut],
@@ -171,16 +171,16 @@ function ofRemoval(at: AtStep<Announced>, { member, options }: ControlState): Te
     return state && placeOf(state) === 'tail' && tellNoLease(state, world()) !== '';
   });
   const change =
-    member !== null && !isAgreed ? `${who} does not wait for a majority and announces` : 'the chain is now';
+    member !== null && !isAgreed ? say`${who} does not wait for a majority and announces` : say`the chain is now`;
   if (oldTail)
     return {
       ...silent,
-      text: `With <fault>${fault}</fault>, ${change} <now>${row}</now>. The lease of ${oldTail.id} is over, so it answers no reads.`,
+      text: say`With <fault>${fault}</fault>, ${change} <now>${row}</now>. The lease of ${oldTail.id} is over, so it answers no reads.`,
     };
   const silence = `${roundedLength(options.detectAfter)}${hasDrifted(who, world()) ? ' by its clock' : ''}`;
   const text = isAgreed
-    ? `${who} hears <fault>${fault}</fault>. A majority of the controllers has stored the new chain, so it announces <now>${row}</now>.`
-    : `${who} has had <fault>${fault}</fault> for at least ${silence}. Only now does it announce a new chain: <now>${row}</now>, in epoch ${detail.epoch}.`;
+    ? say`${who} hears <fault>${fault}</fault>. A majority of the controllers has stored the new chain, so it announces <now>${row}</now>.`
+    : say`${who} has had <fault>${fault}</fault> for at least ${silence}. Only now does it announce a new chain: <now>${row}</now>, in epoch ${detail.epoch}.`;
   return { ...silent, text, focus: { ...silent.focus, chain: isAgreed ? 1 : 0 } };
 }
 
@@ -199,48 +199,51 @@ export function ofSync(at: AtStep<{ readonly epoch: number; readonly last: numbe
   const news = { type: 'Configure', to: who };
   const change = (
     title: string,
-    now: string,
-    rest: string,
+    now: Words,
+    rest: Words,
     focus: FocusSpec = { ...NO_MESSAGES, also: [news] },
   ): Telling => {
-    const text = joined([out.length > 0 && `The chain goes on without ${listOf(out)}.`, `<now>${now}</now>${rest}`]);
+    const text = joined([
+      out.length > 0 && say`The chain goes on without ${listOf(out)}.`,
+      say`<now>${now}</now>${rest}`,
+    ]);
     return {
       text,
       assumes: chain.at(-1) === who ? [commits, joinPosition] : [],
-      plain: `${now}.`,
+      plain: say`${now}.`,
       title,
       weight: 'key',
       focus,
     };
   };
   if (before === undefined && old[0] !== who) {
-    const rest = '. Clients must repeat their unanswered writes there.';
-    return ofLossAtHead(at, state) ?? change(`${who} is the head`, `${who} is the new head`, rest);
+    const rest = say`. Clients must repeat their unanswered writes there.`;
+    return ofLossAtHead(at, state) ?? change(`${who} is the head`, say`${who} is the new head`, rest);
   }
   if (chain.length === 1 && out.length > 0)
     return change(
       `${who} is alone`,
-      `${who} is the whole chain`,
-      ', both head and tail. It commits each write at once.',
+      say`${who} is the whole chain`,
+      say`, both head and tail. It commits each write at once.`,
     );
   if (before === undefined) return undefined;
   if (chain.at(-1) === who && !old.includes(who)) {
-    const rest = `, after ${before}. It had to copy the committed data first. A server always joins at the end, whatever its old place was.`;
+    const rest = say`, after ${before}. It had to copy the committed data first. A server always joins at the end, whatever its old place was.`;
     const focus = { ...NO_MESSAGES, also: [{ type: 'State', to: who }] };
-    return change(`${who} is the tail`, `${who} rejoins as the tail`, rest, focus);
+    return change(`${who} is the tail`, say`${who} rejoins as the tail`, rest, focus);
   }
   if (chain.at(-1) === who && old.at(-1) !== who) {
-    const rest = ', so every write that it has is now committed. It sends the acks.';
+    const rest = say`, so every write that it has is now committed. It sends the acks.`;
     const focus = { chain: 0, also: [{ type: 'Update', from: before, to: who }, news], settled: { type: 'Ack' } };
-    return change(`${who} is the tail`, `${who} is the new tail`, rest, focus);
+    return change(`${who} is the tail`, say`${who} is the new tail`, rest, focus);
   }
   const missed = payloadAt('Attached', past, past.cause(event.id))?.updates ?? [];
   const focus = { chain: 1, effects: false, also: [{ type: 'Attach', from: who, to: before }] };
   if (missed.length > 0 && old[old.indexOf(who) - 1] !== before) {
-    const now = `${before} sends ${updatesText(missed)} again`;
-    return change('The gap is closed', now, `, which ${who} had missed. That closes the gap.`, focus);
+    const now = say`${before} sends ${updatesText(missed)} again`;
+    return change('The gap is closed', now, say`, which ${who} had missed. That closes the gap.`, focus);
   }
-  const text = `${who} has asked ${before} for any updates that it missed. Now it takes new ones again.`;
+  const text = say`${who} has asked ${before} for any updates that it missed. Now it takes new ones again.`;
   return { text, title: `${who} is ready`, focus };
 }
 

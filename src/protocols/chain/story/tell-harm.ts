@@ -1,3 +1,4 @@
+import { say } from '#say';
 import {
   type AtEvent,
   type EventId,
@@ -29,9 +30,9 @@ function ofFalseAck({ who, event, past, world, decided }: AtEvent<'respond'>, re
   if (!accepted?.departs || accepted.process !== headOf(decidedChain(world()))) return undefined;
   const write = past.operations[event.operation];
   if (!write || !lostWrites(serverIn(world(), accepted.process), past).includes(write)) return undefined;
-  const fault = `${who} is told “done”`;
+  const fault = say`${who} is told “done”`;
   return {
-    text: `${accepted.process}, the new head, acks ${operationText(write)} from the old head instead of refusing it. <fault>${fault}</fault>, but the new head does not have the write.`,
+    text: say`${accepted.process}, the new head, acks ${operationText(write)} from the old head instead of refusing it. <fault>${fault}</fault>, but the new head does not have the write.`,
     title: 'A write is lost',
     rule: isCurrentEpoch,
     despite: [isCurrentEpoch],
@@ -71,13 +72,13 @@ function ofStaleRead(
   const shown = earlier && shownBy(earlier);
   if (!shown) return undefined;
   const isRead = stepAt(past, earlier.send - 1)?.name === 'read';
-  const fault = `${who} reads the older ${key}=${read.result ?? 'nothing'}`;
+  const fault = say`${who} reads the older ${key}=${read.result ?? 'nothing'}`;
   const seen = `${earlier.to} ${isRead ? 'has read' : 'got “done” for'} ${pairText(shown)}`;
   const focus = { chain: 1, effects: false, sends: [earlier.send], fault: { type: 'Reply', from: server, to: who } };
   const stale = {
     title: 'A stale read',
     assumes: [readVersion, answerVersion],
-    plain: `${seen}. Then ${fault} at ${server}.`,
+    plain: say`${seen}. Then ${fault} at ${server}.`,
     despite: [hasLease, isClean],
     weight: 'harm',
     focus,
@@ -86,24 +87,23 @@ function ofStaleRead(
     return {
       ...stale,
       rule: hasLease,
-      text: `${server} is out of the chain, but still answers reads. So <fault>${fault}</fault> after ${seen}.`,
+      text: say`${server} is out of the chain, but still answers reads. So <fault>${fault}</fault> after ${seen}.`,
     };
   const early = isRead ? decided(isClean, earlier.send) : decided(waitsForCommit, earlier.send);
-  const cause = early?.departs ? `: ${earlier.from} did not ${isRead ? 'ask' : 'wait for'} the tail` : '';
+  const cause = early?.departs ? say`: ${earlier.from} did not ${isRead ? 'ask' : 'wait for'} the tail` : '';
   // The picture shows the rule's last departure, which may be that of a later read.
   const rule = early?.departs && departed(isClean)?.event === early.event ? isClean : undefined;
-  return { ...stale, rule, text: `${seen}${cause}. Then <fault>${fault}</fault> at ${server}.` };
+  return { ...stale, rule, text: say`${seen}${cause}. Then <fault>${fault}</fault> at ${server}.` };
 }
 
 export function ofLossAtHead({ who, past, decided }: Occasion, head: ServerState): Telling | undefined {
   const [write] = lostWrites(head, past);
   const reply = write && lastReceived('Reply', past, ({ to, at }) => to === write.client && at === write.return);
   if (!reply || !decided(waitsForCommit, reply.send)?.departs) return undefined;
-  const fault = `${reply.from} said “done” to ${operationText(write)}`;
-  const now = `${who} is the new head`;
+  const fault = say`${reply.from} said “done” to ${operationText(write)}`;
   const also = [{ type: 'Configure', to: who }];
   return {
-    text: `<fault>${fault}</fault> without waiting for the tail. Now <now>${now}</now>, and it never got that write: the write is lost.`,
+    text: say`<fault>${fault}</fault> without waiting for the tail. Now <now>${who} is the new head</now>, and it never got that write: the write is lost.`,
     title: 'A write is lost',
     weight: 'harm',
     focus: { chain: 0, effects: false, sends: [reply.send], also, fault: { type: 'Reply', from: reply.from } },
@@ -114,10 +114,10 @@ export function ofSkip(state: ServerState, update: string, world: World): Tellin
   const skipped = skippedBy(state, world);
   if (skipped.length === 0) return undefined;
   const { id } = state.self;
-  const now = `${id} stores ${update}`;
-  const fault = `never got ${updatesText(skipped)}`;
+  const now = say`${id} stores ${update}`;
+  const fault = say`never got ${updatesText(skipped)}`;
   return {
-    text: `When the chain changed, ${predecessorOf(state.configuration, id)} did not send its dirty writes again. So <now>${now}</now>, but <fault>${fault}</fault>, which came before.`,
+    text: say`When the chain changed, ${predecessorOf(state.configuration, id)} did not send its dirty writes again. So <now>${now}</now>, but <fault>${fault}</fault>, which came before.`,
     title: 'Writes are skipped',
     weight: 'harm',
     focus: { chain: 1, effects: false },

@@ -1,4 +1,5 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
+import { say } from '#say';
 import type { AtArrival, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
 import { tailOf } from '../algorithm/configuration.ts';
 import { type Command, lastStep, pairText, type Read } from '../algorithm/messages.ts';
@@ -10,7 +11,7 @@ import { tellNoLease, tellUnready } from './obstacles.ts';
 import { decidedChain, openQueries } from './onlooker.ts';
 
 export function ofQuery({ who, detail }: AtStep<{ readonly key: string }>): Telling {
-  const text = `${detail.key} is dirty at ${who}: its newest write has no ack yet. So it <now>asks the tail which version is committed</now>.`;
+  const text = say`${detail.key} is dirty at ${who}: its newest write has no ack yet. So it <now>asks the tail which version is committed</now>.`;
   return {
     text,
     rule: isClean,
@@ -36,7 +37,7 @@ export function ofWaitingRead({
   // After a pause, a server finds requests that another has answered meanwhile.
   const sentAt = past.at(past.cause(event.id));
   if (past.operations.some((one) => one.client === payload.client && (one.return ?? 0) > sentAt)) return undefined;
-  const text = `A read of ${payload.client} <fault>must wait</fault>. ${reason}`;
+  const text = say`A read of ${payload.client} <fault>must wait</fault>. ${reason}`;
   return { text, rule, title: 'A read must wait', focus: { chain: 1 } };
 }
 
@@ -50,23 +51,23 @@ export function ofRead(at: AtStep<Read>): Telling | undefined {
   if (state === undefined || update?.version !== version) return undefined;
   const reply = { type: 'Reply', from: who };
   const focus = { chain: 1, key: 'Reply', settled: reply };
-  const settled = `answers with ${pairText(update)}`;
+  const settled = say`answers with ${pairText(update)}`;
   if (!state.self.readsAnywhere) {
     const isTail = tailOf(decidedChain(world())) === who;
     const text = isTail
-      ? `Reads go to the tail. ${who} <settled>${settled}</settled>.`
-      : `${who} still acts as the tail and <settled>${settled}</settled>.`;
+      ? say`Reads go to the tail. ${who} <settled>${settled}</settled>.`
+      : say`${who} still acts as the tail and <settled>${settled}</settled>.`;
     return {
       text,
       assumes: [servesReads],
-      plain: `${who} ${settled}.`,
+      plain: say`${who} ${settled}.`,
       rule: servesReads,
       title: `${who} answers a read`,
       focus,
     };
   }
   if (served === 'tail') {
-    const now = `version ${version} was committed`;
+    const now = say`version ${version} was committed`;
     const asked = {
       rule: answerVersion,
       assumes: [isClean, readVersion],
@@ -74,15 +75,15 @@ export function ofRead(at: AtStep<Read>): Telling | undefined {
     };
     const dirty = inProcess(state).findLast((one) => one.key === key && one.version > version);
     if (dirty !== undefined && servers.every(({ acked }) => acked < dirty.seq)) {
-      const text = `${who} has the dirty ${pairText(dirty)}. It has asked the tail, which said that only <now>${now}</now>. So it <settled>${settled}</settled>.`;
+      const text = say`${who} has the dirty ${pairText(dirty)}. It has asked the tail, which said that only <now>${now}</now>. So it <settled>${settled}</settled>.`;
       return { ...asked, text, title: 'An older version counts' };
     }
-    const text = `${key} was dirty at ${who}, so it asked the tail. The tail said that <now>${now}</now>, so ${who} <settled>${settled}</settled>.`;
+    const text = say`${key} was dirty at ${who}, so it asked the tail. The tail said that <now>${now}</now>, so ${who} <settled>${settled}</settled>.`;
     return { ...asked, text, title: 'The tail has answered' };
   }
   if (decided(isClean)?.departs)
     return {
-      text: `${who} <fault>${settled}</fault>, although that version is dirty.`,
+      text: say`${who} <fault>${settled}</fault>, although that version is dirty.`,
       rule: isClean,
       title: 'A dirty answer',
       despite: [isClean],
@@ -93,7 +94,7 @@ export function ofRead(at: AtStep<Read>): Telling | undefined {
     if (query !== undefined) return ofBoth(at, other, query.client);
   }
   return {
-    text: `${key} is clean at ${who}: it knows of no newer write. So it <settled>${settled}</settled> at once.`,
+    text: say`${key} is clean at ${who}: it knows of no newer write. So it <settled>${settled}</settled> at once.`,
     rule: isClean,
     title: `${who} answers at once`,
     weight: lastStep('query', past) ? 'turn' : 'key',
@@ -106,11 +107,9 @@ function ofBoth({ who, event, past, detail: { key } }: AtStep<Read>, asker: Serv
   const dirty = asker.self.id;
   const tail = tailOf(asker.configuration);
   const reader = past.lanes[past.from(past.cause(event.id))];
-  const now = `${dirty} must ask the tail`;
-  const settled = `${who} answers at once`;
   const since = lastStep('query', past, ({ process }) => process === dirty)?.at;
   return {
-    text: `<now>${now}</now>: it has a dirty ${key}, which may not be committed yet. <settled>${settled}</settled>: its ${key} is clean.`,
+    text: say`<now>${dirty} must ask the tail</now>: it has a dirty ${key}, which may not be committed yet. <settled>${who} answers at once</settled>: its ${key} is clean.`,
     rule: isClean,
     title: 'Dirty and clean',
     weight: 'key',

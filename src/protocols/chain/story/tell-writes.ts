@@ -1,4 +1,5 @@
 /** The sentences of a write on its way down the chain, and of its ack on the way back. */
+import { say } from '#say';
 import { inMs, joined } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, MessageQuery, Occasion, Scenario, Telling } from '../../../core/sim/define.ts';
 import { chainOf } from '../algorithm/configuration.ts';
@@ -40,18 +41,18 @@ export function ofUpdate(at: AtStep<Pick<Update, 'key' | 'value' | 'seq'> & { st
   if (detail.state === 'clean') return { ...ofCommit(at, state, update), focus };
   const next = successorIn(state);
   if (next === undefined || !isSynced(state)) return undefined;
-  const now = `passes it on to ${next}`;
+  const now = say`passes it on to ${next}`;
   const dirty = inProcess(state).length;
   const isHead = placeOf(state) === 'head';
   if (dirty > 2 && isHead)
     return {
-      text: `${who} takes ${update} and <now>${now}</now> without waiting for earlier acks. It now has ${dirty} dirty writes: sent, but not yet acknowledged.`,
+      text: say`${who} takes ${update} and <now>${now}</now> without waiting for earlier acks. It now has ${dirty} dirty writes: sent, but not yet acknowledged.`,
       title: 'Many writes under way',
       weight: isAboutWrites(scenario) ? 'key' : 'turn',
       focus,
     };
   return {
-    text: `${who} stores ${update} and <now>${now}</now>. The write is dirty: not yet known to be committed.`,
+    text: say`${who} stores ${update} and <now>${now}</now>. The write is dirty: not yet known to be committed.`,
     title: `${who} passes it on`,
     weight: isAboutWrites(scenario) || (isHead && scenario.faults.length === 0) ? 'turn' : 'detail',
     focus,
@@ -62,22 +63,21 @@ function ofCommit({ who, scenario, past, world, decided }: Occasion, state: Serv
   const decision = decided(commits);
   if (decision?.departs && decision.result)
     return {
-      text: `${who} commits ${update}, although it is not the tail.`,
+      text: say`${who} commits ${update}, although it is not the tail.`,
       title: `${who} commits early`,
       rule: commits,
       despite: [commits],
     };
   const latest = decidedChain(world());
   if (state.configuration.epoch === latest.epoch && rivalOf(state.configuration, past)) {
-    const fault = `a rival chain of epoch ${latest.epoch}`;
     return {
-      text: `${who} stores ${update} as the tail of its chain. But there is <fault>${fault}</fault>, and neither has replaced the other.`,
+      text: say`${who} stores ${update} as the tail of its chain. But there is <fault>a rival chain of epoch ${latest.epoch}</fault>, and neither has replaced the other.`,
       title: 'Two rival chains',
     };
   }
   if (!chainOf(latest).includes(who))
     return {
-      text: `${who} stores ${update} as the tail of an old chain. It is not in the current one.`,
+      text: say`${who} stores ${update} as the tail of an old chain. It is not in the current one.`,
       title: 'An old tail',
     };
   const commit = {
@@ -86,10 +86,9 @@ function ofCommit({ who, scenario, past, world, decided }: Occasion, state: Serv
     weight: isAboutWrites(scenario) ? 'key' : 'turn',
   } as const;
   if (placeOf(state) === 'alone')
-    return { ...commit, text: `${who} is the whole chain, so it commits ${update} at once.` };
-  const now = `${update} has reached the tail`;
-  const answers = decided(waitsForCommit)?.result ? 'answers the client and ' : '';
-  const text = `<now>${now}</now>, so it has passed every server and <settled>is committed</settled>. The tail ${answers}sends an ack back up the chain.`;
+    return { ...commit, text: say`${who} is the whole chain, so it commits ${update} at once.` };
+  const answers = decided(waitsForCommit)?.result ? say`answers the client and ` : '';
+  const text = say`<now>${update} has reached the tail</now>, so it has passed every server and <settled>is committed</settled>. The tail ${answers}sends an ack back up the chain.`;
   return { ...commit, text };
 }
 
@@ -101,17 +100,17 @@ export function ofClean(at: AtStep<Pick<Update, 'seq'>>): Telling | undefined {
   const slow = ofSlowWrite(at, chainOf(state.configuration), update);
   if (slow !== undefined) return slow;
   const hops = state.configuration.members.length - 1;
-  const settled = `${pairText(update)} is committed`;
+  const settled = say`${pairText(update)} is committed`;
   const back = { title: 'The ack is back', assumes: [commits, isInOrder] };
   if (isAboutWrites(scenario) && update.client !== EARLIER_CLIENT && decided(waitsForCommit)?.result)
     return {
       ...back,
-      text: `<settled>${settled}</settled>: it went down to the tail, and the ack came back. Here the head answers ${update.client}; in the original paper the tail does.`,
+      text: say`<settled>${settled}</settled>: it went down to the tail, and the ack came back. Here the head answers ${update.client}; in the original paper the tail does.`,
       focus: { chain: 2 * hops + 1, key: 'Reply', settled: ANSWERS },
     };
   return {
     ...back,
-    text: `The ack is back at the head. Now it knows that <settled>${settled}</settled>.`,
+    text: say`The ack is back at the head. Now it knows that <settled>${settled}</settled>.`,
     weight: isAboutWrites(scenario) ? 'turn' : 'detail',
     focus: { chain: hops, settled: ANSWERS },
   };
@@ -129,9 +128,8 @@ function ofSlowWrite(
   );
   const start = slow && lastStep('update', past, ({ process, detail }) => process === who && detail.seq === update.seq);
   if (!start) return undefined;
-  const fault = `the slow ${slow}`;
   return {
-    text: `${pairText(update)} took ${inMs(world().at - start.at, 0)} down the chain and back. Every write and its ack must pass <fault>${fault}</fault>.`,
+    text: say`${pairText(update)} took ${inMs(world().at - start.at, 0)} down the chain and back. Every write and its ack must pass <fault>the slow ${slow}</fault>.`,
     title: 'A slow write',
     assumes: [commits, isInOrder],
     weight: 'key',
@@ -146,7 +144,7 @@ export function ofResend({ who, event, past, world }: AtEvent<'send'>): Telling 
   const gap = tellGapAfter(state, world());
   return {
     text: joined([
-      `${who} has <fault>no ack for ${pairText(update)}</fault>, so it sends it to ${event.to} again.`,
+      say`${who} has <fault>no ack for ${pairText(update)}</fault>, so it sends it to ${event.to} again.`,
       gap,
       gap && !commitsEarly(world()) && 'A write must pass every server of the chain.',
     ]),

@@ -1,4 +1,5 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
+import { say } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import { type AtEvent, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { isController, positionOf } from '../algorithm/configuration.ts';
@@ -17,7 +18,7 @@ export const tell = narration<typeof messages, typeof steps>({
   roles: {
     candidate: ofLoneCandidate,
     leader: ({ who }) => ({
-      text: `${who} is elected leader of the control plane.`,
+      text: say`${who} is elected leader of the control plane.`,
       title: `${who} leads`,
       focus: NO_MESSAGES,
     }),
@@ -49,21 +50,21 @@ const NEEDED_FOR = {
 
 function ofCrash({ who, world, scenario }: Occasion): Telling | undefined {
   const place = positionOf(decidedChain(world()), who);
-  const fault = `${who}${place === 'head' || place === 'tail' ? `, the ${place},` : ''} crashes`;
+  const fault = say`${who}${place === 'head' || place === 'tail' ? say`, the ${place},` : ''} crashes`;
   if (isController(who) && scenario.processes.filter(isController).length === 1) {
-    const text = `<fault>${fault}</fault>. Writes do not pass through it, but only it can repair the chain and renew the leases.`;
+    const text = say`<fault>${fault}</fault>. Writes do not pass through it, but only it can repair the chain and renew the leases.`;
     return { text };
   }
   if (place === 'outside') return undefined;
   const flight = world().flights.findLast(({ from, type, loss }) => from === who && type === 'Ack' && !loss);
   const ack = flight && messageOf(flight);
   const acked = ack?.type === 'Ack' && serverIn(world(), who)?.history.get(ack.payload.seq - 1);
-  const underWay = acked && `Its ack of ${pairText(acked)} is already under way.`;
+  const underWay = acked && say`Its ack of ${pairText(acked)} is already under way.`;
   const need = !commitsEarly(world()) && NEEDED_FOR[place];
   return {
-    text: joined([`<fault>${fault}</fault>.`, underWay, need]),
+    text: joined([say`<fault>${fault}</fault>.`, underWay, need]),
     assumes: [commits],
-    plain: `${fault}.`,
+    plain: say`${fault}.`,
     weight: 'key',
   };
 }
@@ -72,7 +73,7 @@ function ofRefusal({ who, event, past }: AtEvent<'send'>): Telling | undefined {
   const chain = payloadAt('Refused', past, event.id);
   if (chain === undefined) return undefined;
   return {
-    text: `${who} refuses a message from ${event.to}: it is of an old epoch. It sends back the chain of epoch ${chain.epoch}.`,
+    text: say`${who} refuses a message from ${event.to}: it is of an old epoch. It sends back the chain of epoch ${chain.epoch}.`,
     rule: isCurrentEpoch,
     title: 'An old epoch is refused',
     weight: past.word(past.cause(event.id)) === 'Update' ? 'turn' : 'detail',

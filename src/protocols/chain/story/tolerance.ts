@@ -1,5 +1,6 @@
 /** The control plane takes silent servers out of the chain. */
 
+import { say, type Words } from '#say';
 import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
@@ -43,7 +44,7 @@ export const tolerance: Tolerance = {
           at,
           process,
           without,
-          text: `At ${timeText(at)}, ${process} takes ${listOf(without)} out of the chain, which goes on with ${listOf(chain)}.`,
+          text: say`At ${timeText(at)}, ${process} takes ${listOf(without)} out of the chain, which goes on with ${listOf(chain)}.`,
         };
       }),
   ofClock: (fault, { world }) =>
@@ -52,7 +53,7 @@ export const tolerance: Tolerance = {
       fault.ppm > 0 &&
       serverIn(world, fault.process) !== undefined &&
       usesLeases(world) &&
-      `A fast clock only makes ${fault.process} send heartbeats and repeats sooner, and end its read lease early.`),
+      say`A fast clock only makes ${fault.process} send heartbeats and repeats sooner, and end its read lease early.`),
 };
 
 function usesLeases(world: World): boolean {
@@ -74,11 +75,11 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
     return hitsOnly('Update') && 'Updates are numbered, so a server applies each only once.';
   if (hitsOnly('Locate') && isAnsweredAnyway(run))
     return ifHarmless(
-      `${trace.lanes[trace.from(hit[0] ?? 0)]} asks the control plane only to check the chain, and meanwhile uses the one it knows.`,
+      say`${trace.lanes[trace.from(hit[0] ?? 0)]} asks the control plane only to check the chain, and meanwhile uses the one it knows.`,
     );
   const isRenewed = isUnchanged && hitsOnly('Alive') && hit.length === 1 && usesLeases(world);
   return ifHarmless(
-    isRenewed && `A lease lasts ${lengthText(leaseOf(options))}, and the answer to any later heartbeat renews it.`,
+    isRenewed && say`A lease lasts ${lengthText(leaseOf(options))}, and the answer to any later heartbeat renews it.`,
   );
 }
 
@@ -95,13 +96,13 @@ function ofOutage(fault: Fault, process: string, timeout: number, run: FaultedRu
   if (!scenario.processes.includes(process) || chains.length === 0) return undefined;
   if (isController(process)) {
     if (scenario.processes.filter(isController).length > 1) return undefined;
-    const leases = usesLeases(world) ? ' and renews the read leases' : '';
-    return ifHarmless(`Reads and writes do not pass through ${process}, which only forms the chain${leases}.`);
+    const leases = usesLeases(world) ? say` and renews the read leases` : '';
+    return ifHarmless(say`Reads and writes do not pass through ${process}, which only forms the chain${leases}.`);
   }
   if (chains.every(({ chain }) => !chain.includes(process)))
     return hit.some((id) => trace.word(id) === 'Request')
       ? undefined
-      : ifHarmless(`${process} is already out of the chain, so no request depends on it.`);
+      : ifHarmless(say`${process} is already out of the chain, so no request depends on it.`);
   const until = endOf(fault) ?? Infinity;
   const isHeard = eventsOfKind(trace, 'receive').some(
     (id) =>
@@ -113,12 +114,12 @@ function ofOutage(fault: Fault, process: string, timeout: number, run: FaultedRu
   return (
     isHeard &&
     chains.every(({ epoch }) => epoch === chains[0]?.epoch) &&
-    `${process} is back before the failure timeout of ${lengthText(timeout)}, so the chain does not change.`
+    say`${process} is back before the failure timeout of ${lengthText(timeout)}, so the chain does not change.`
   );
 }
 
 /** A server that has lost its disk keeps its place, and catches up from its predecessor. */
-function tellRefill(fault: Extract<Fault, { kind: 'wipe' }>, trace: Trace): string | undefined {
+function tellRefill(fault: Extract<Fault, { kind: 'wipe' }>, trace: Trace): Words | undefined {
   const { process } = fault;
   const chains = chainsSince(fault, trace);
   const sync = stepsIn('sync', trace, { process }).find(({ at }) => at > fault.at);
@@ -127,7 +128,7 @@ function tellRefill(fault: Extract<Fault, { kind: 'wipe' }>, trace: Trace): stri
     .filter(({ epoch }) => epoch <= sync.detail.epoch)
     .map(({ chain }) => chain[chain.indexOf(process) - 1]);
   return first !== undefined && later.every((one) => one === first)
-    ? `${process} stays in the chain, but serves no request until ${first}, its predecessor, has sent it all updates.`
+    ? say`${process} stays in the chain, but serves no request until ${first}, its predecessor, has sent it all updates.`
     : undefined;
 }
 

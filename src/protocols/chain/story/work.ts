@@ -1,4 +1,5 @@
 /** What a chain is for, how well it did, and what its processes wait for. */
+import { say, type Words } from '#say';
 import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
@@ -45,18 +46,18 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 }
 
 /** The chain works again, but this client can reach neither it nor a controller. */
-function tellStranded(client: ProcessId, world: World): string {
+function tellStranded(client: ProcessId, world: World): Words {
   const decided = decidedChain(world);
   const known = clientIn<{ configuration: Configuration }>(world, client)?.memory.configuration ?? decided;
   if (known.epoch === 0 || known.epoch >= decided.epoch || !isUp(world, client)) return '';
   const informed = [...controllersIn(world), ...chainOf(decided)];
   if (inReach(world, client, informed).length > 0 || tellBlockedWrites(world) !== '') return '';
-  const repair = `The chain is repaired and is now ${chainOf(decided).join(' → ')}, but ${client} still uses the old one.`;
+  const repair = say`The chain is repaired and is now ${chainOf(decided).join(' → ')}, but ${client} still uses the old one.`;
   return joined([repair, tellObstacles(world, client, informed)]);
 }
 
 /** Without a control plane, writes and reads stop for different reasons. */
-function tellNoControl(world: World, { trace }: RunSoFar): string {
+function tellNoControl(world: World, { trace }: RunSoFar): Words {
   const chain = chainOf(decidedChain(world));
   const gap = tellGap(world, chain);
   const readers = withStatus(world, 'up', chain)
@@ -68,8 +69,8 @@ function tellNoControl(world: World, { trace }: RunSoFar): string {
   const controllers = controllersIn(world);
   if (gap === '' || !lacksLeases || !waits(true) || !waits(false) || leaderIn(world) !== undefined) return '';
   if (world.processes.some(({ client, status }) => client && status !== 'up')) return '';
-  const cause = controllers.length > 1 ? 'No controller leads a majority' : `${controllers[0]} is not running`;
-  return `${gap} ${cause}, so nobody repairs the chain for writes, or renews the lease that reads need.`;
+  const cause = controllers.length > 1 ? say`No controller leads a majority` : say`${controllers[0]} is not running`;
+  return say`${gap} ${cause}, so nobody repairs the chain for writes, or renews the lease that reads need.`;
 }
 
 function outageOf(world: World, { trace }: RunSoFar): Outage | undefined {
@@ -124,16 +125,17 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   return text === '' ? undefined : { text };
 }
 
-function hindrance(call: Call, world: World): string {
+function hindrance(call: Call, world: World): Words {
   const { client, server, operation } = call;
   const decided = decidedChain(world);
   const known = clientIn<{ configuration: Configuration }>(world, client)?.memory.configuration.epoch ?? 0;
   const state = serverIn(world, server);
   const unreachable = tellUnreachable(call, world);
-  if (state === undefined && known > 0 && operation.op === 'read') return `${client} has sent its read to no server.`;
+  if (state === undefined && known > 0 && operation.op === 'read')
+    return say`${client} has sent its read to no server.`;
   if (state === undefined || (known < decided.epoch && unreachable !== '')) {
     const needs = [...controllersIn(world), ...(server === undefined ? [] : [server])];
-    return joined([`${client} does not know the ${state ? 'new ' : ''}chain.`, tellObstacles(world, client, needs)]);
+    return joined([say`${client} does not know the ${state ? 'new ' : ''}chain.`, tellObstacles(world, client, needs)]);
   }
   if (unreachable !== '')
     return joined([

@@ -1,4 +1,5 @@
 /** The sentences of a run. */
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -23,19 +24,19 @@ export const tell = narration<typeof messages, typeof steps>({
     start({ who, detail, world }) {
       const state = coordinatorIn(world());
       const text = isInStep(state)
-        ? `The job has ${count(state.options.steps, 'step')} with one task for each node: ${count(detail.tasks, 'task')} in all. Each step needs the state in every node’s memory, as in a supercomputer.`
-        : `The job has ${count(detail.tasks, 'independent task')}. Any node can do any task, and ${who} stores each result.`;
+        ? say`The job has ${count(state.options.steps, 'step')} with one task for each node: ${count(detail.tasks, 'task')} in all. Each step needs the state in every node’s memory, as in a supercomputer.`
+        : say`The job has ${count(detail.tasks, 'independent task')}. Any node can do any task, and ${who} stores each result.`;
       return { text, title: 'The job starts' };
     },
     checkpoint: ({ detail }) => ({
-      text: `Every node has saved its state after step ${detail.step}. The job stood still for this <now>checkpoint</now>.`,
+      text: say`Every node has saved its state after step ${detail.step}. The job stood still for this <now>checkpoint</now>.`,
       title: `Checkpoint of step ${detail.step}`,
       focus,
     }),
     rollback: tellRollback,
     wait: (at) => ({
       text: joined([
-        `${at.who} still has no answer from ${at.detail.node}, and the job cannot finish without one.`,
+        say`${at.who} still has no answer from ${at.detail.node}, and the job cannot finish without one.`,
         tellObstacles(at.world(), at.who, [at.detail.node]),
       ]),
       title: `Waiting for ${at.detail.node}`,
@@ -43,43 +44,45 @@ export const tell = narration<typeof messages, typeof steps>({
       focus,
     }),
     continue: ({ detail }) => ({
-      text: `Every node has loaded the ${detail.step === 0 ? 'initial state' : 'checkpoint'}. The job continues with step ${detail.step + 1}.`,
+      text: say`Every node has loaded the ${detail.step === 0 ? 'initial state' : 'checkpoint'}. The job continues with step ${detail.step + 1}.`,
       title: 'The job continues',
       focus,
     }),
     exclude: tellExclusion,
     rejoin: ({ detail: { node } }) => ({
-      text: `${node} has answered a ping, so it can get tasks again.`,
+      text: say`${node} has answered a ping, so it can get tasks again.`,
       title: `${node} is back`,
       focus,
     }),
-    end: ({ who }) => ({ text: `${who} hears that the last task is finished.`, title: 'The job ends', focus }),
+    end: ({ who }) => ({ text: say`${who} hears that the last task is finished.`, title: 'The job ends', focus }),
   },
   arrivals: {
     Order({ who, payload, world }) {
       if (payload.activity === 'load' || !stateIn(nodeMachine, world(), who)?.lacksState) return undefined;
       return {
-        text: `${who} lost its state in the crash, so it ignores the order to ${payload.activity}.`,
+        text: say`${who} lost its state in the crash, so it ignores the order to ${payload.activity}.`,
         title: `${who} has no state`,
       };
     },
   },
 });
 
-function tellSilence({ past, event }: Occasion, node: ProcessId): string {
-  return isForced(past, event.id) ? `The wait for ${node} is made to end early` : `No answer from ${node} came in time`;
+function tellSilence({ past, event }: Occasion, node: ProcessId): Words {
+  return isForced(past, event.id)
+    ? say`The wait for ${node} is made to end early`
+    : say`No answer from ${node} came in time`;
 }
 
 function tellRollback(at: AtStep<Rollback>): Telling {
   const { node, from, to } = at.detail;
   const { checkpoint } = coordinatorIn(at.world());
-  const cause = node === null ? `${at.who} no longer knows what the nodes are doing` : tellSilence(at, node);
-  const stop = `${cause}, so all nodes must go back to ${checkpoint === 0 ? 'the beginning' : `the checkpoint of step ${checkpoint}`}.`;
+  const cause = node === null ? say`${at.who} no longer knows what the nodes are doing` : tellSilence(at, node);
+  const stop = say`${cause}, so all nodes must go back to ${checkpoint === 0 ? 'the beginning' : say`the checkpoint of step ${checkpoint}`}.`;
   const told = { title: 'The whole job stops', weight: 'key', rule: goesBack, despite: [goesBack], focus } as const;
-  if (to > checkpoint) return { ...told, text: `${stop} But ${at.who} still counts ${count(to, 'step')} as done.` };
+  if (to > checkpoint) return { ...told, text: say`${stop} But ${at.who} still counts ${count(to, 'step')} as done.` };
   if (from === to) return { ...told, text: stop };
   const fault = count(from - to, 'finished step');
-  return { ...told, text: `${stop} Even healthy nodes lose <fault>${fault}</fault>.` };
+  return { ...told, text: say`${stop} Even healthy nodes lose <fault>${fault}</fault>.` };
 }
 
 function tellExclusion(at: AtStep<Silence>): Telling {
@@ -87,9 +90,9 @@ function tellExclusion(at: AtStep<Silence>): Telling {
   const busy = coordinatorIn(at.world()).orders.flatMap((one) => (one.activity === 'compute' ? [one.node] : []));
   const others = inReach(at.world(), at.who, busy);
   const text = joined([
-    `${tellSilence(at, node)}, so its task must run again.`,
+    say`${tellSilence(at, node)}, so its task must run again.`,
     others.length > 0 &&
-      `${listOf(others)} ${others.length === 1 ? 'carries' : 'carry'} on, and all stored results are kept.`,
+      say`${listOf(others)} ${others.length === 1 ? 'carries' : 'carry'} on, and all stored results are kept.`,
   ]);
   return { text, title: `${node} is left out`, weight: 'key', rule: reassigns, focus };
 }

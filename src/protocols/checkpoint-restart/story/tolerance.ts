@@ -1,4 +1,5 @@
 /** Independent tasks can move to another node. Nodes in step all wait for the slowest. */
+import { say } from '#say';
 import {
   eventsOfKind,
   type Fault,
@@ -20,7 +21,7 @@ export const tolerance: Tolerance = {
       at,
       process,
       without: [node],
-      text: `${process} takes the task back from ${node}, and any other node can do it.`,
+      text: say`${process} takes the task back from ${node}, and any other node can do it.`,
     })),
 };
 
@@ -35,15 +36,15 @@ function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Fault
   const node = trace.lanes[order ? trace.to(send) : trace.from(send)];
   const timesOut = (name: 'rollback' | 'wait' | 'exclude') =>
     stepsIn(name, trace).some(({ detail }) => detail.node === node && detail.number === number);
-  if (timesOut('wait')) return `${COORDINATOR} repeats the order to load until ${node} answers.`;
-  if (timesOut('exclude')) return `${COORDINATOR} takes the task back from ${node}, and any node can do it.`;
+  if (timesOut('wait')) return say`${COORDINATOR} repeats the order to load until ${node} answers.`;
+  if (timesOut('exclude')) return say`${COORDINATOR} takes the task back from ${node}, and any node can do it.`;
   if (timesOut('rollback'))
-    return harmful(`${COORDINATOR} cannot tell a missing message from a failed node, so it restarts the whole job.`);
-  if (kind === 'drop') return order?.activity === 'ping' && `${COORDINATOR} pings ${node} again until it answers.`;
+    return harmful(say`${COORDINATOR} cannot tell a missing message from a failed node, so it restarts the whole job.`);
+  if (kind === 'drop') return order?.activity === 'ping' && say`${COORDINATOR} pings ${node} again until it answers.`;
   const isGivenUp = stepsIn('rollback', trace).some(({ detail }) => detail.number === number);
   if (arrivals === 0 || isGivenUp) return undefined;
-  if (!isInStep(coordinatorIn(world))) return `The tasks are independent, so no other node waits for ${node}.`;
-  return `All nodes wait for the slowest, but ${COORDINATOR} does not time out on ${node}.`;
+  if (!isInStep(coordinatorIn(world))) return say`The tasks are independent, so no other node waits for ${node}.`;
+  return say`All nodes wait for the slowest, but ${COORDINATOR} does not time out on ${node}.`;
 }
 
 function ofProcess(fault: Fault, run: FaultedRun): Why {
@@ -56,16 +57,16 @@ function ofProcess(fault: Fault, run: FaultedRun): Why {
     const isDone = kind === 'crash' && trace.steps('end').length > 0 && wipedAt(run, process) < 0;
     if (isDone && inStep && stepsIn('checkpoint', trace).every(({ at }) => at > fault.at))
       return (
-        goesBack && `${COORDINATOR} has no checkpoint yet, so after its restart the job starts from the beginning.`
+        goesBack && say`${COORDINATOR} has no checkpoint yet, so after its restart the job starts from the beginning.`
       );
     const kept = inStep ? 'the last checkpoint' : 'the finished results';
-    return isDone && goesBack && `${COORDINATOR} keeps ${kept} on disk, so it goes on from there after its restart.`;
+    return isDone && goesBack && say`${COORDINATOR} keeps ${kept} on disk, so it goes on from there after its restart.`;
   }
   if ((kind !== 'crash' && kind !== 'wipe') || !inStep) return undefined;
   const stops = stepsIn('rollback', trace).some(({ at, detail }) => at >= fault.at && detail.node === process);
   return stops && goesBack
     ? harmful(
-        `Each step needs the state in the memory of ${process}, so all nodes go back and repeat the unsaved steps.`,
+        say`Each step needs the state in the memory of ${process}, so all nodes go back and repeat the unsaved steps.`,
       )
     : undefined;
 }

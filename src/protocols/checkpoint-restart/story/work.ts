@@ -1,4 +1,5 @@
 /** The job should end soon, with little work done twice. */
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -40,7 +41,9 @@ export function work(world: World, { trace }: EndedRun): readonly Work[] {
       id: 'job',
       jobs: [{ process: COORDINATOR, from: 0, until, status: until === undefined ? 'waiting' : 'done' }],
       tell: ({ done }) =>
-        done > 0 ? 'The job is done.' : `The job has finished only ${state.tasks} of ${count(totalOf(state), 'task')}.`,
+        done > 0
+          ? 'The job is done.'
+          : say`The job has finished only ${state.tasks} of ${count(totalOf(state), 'task')}.`,
       wait: 'The time for the job',
     },
   ];
@@ -58,11 +61,11 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = coordinatorIn(world);
   if (isDone(state)) return undefined;
   if (process !== COORDINATOR)
-    return { text: `${process} works only on orders from ${COORDINATOR}.`, needs: [COORDINATOR] };
+    return { text: say`${process} works only on orders from ${COORDINATOR}.`, needs: [COORDINATOR] };
   const needs = state.nodes.filter((id) => state.orders.some(({ node }) => node === id));
   if (needs.length === 0) return undefined;
   return {
-    text: `${isInStep(state) ? 'Each step needs every node, and ' : ''}${COORDINATOR} waits for ${listOf(needs)}.`,
+    text: say`${isInStep(state) ? say`Each step needs every node, and ` : ''}${COORDINATOR} waits for ${listOf(needs)}.`,
     needs,
   };
 }

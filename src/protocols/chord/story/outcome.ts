@@ -1,6 +1,7 @@
 /** Whether the lookups found their owners, and whether the ring is whole. */
 
-import { count } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { count, joined } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
@@ -11,7 +12,7 @@ import { type Members, membersAmong, ringDefect, ringsOf, withWrongSuccessor } f
 import { hopsOf } from './tell.ts';
 import { runningMembers } from './work.ts';
 
-const BROKEN = '<fault>The ring is broken</fault>';
+const BROKEN = say`<fault>The ring is broken</fault>`;
 const MAX_NAMED = 6;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
@@ -28,43 +29,43 @@ function tellEnd(world: World, { trace, matches, scenario }: EndedRun): OutcomeT
   const across = lastStep('suspect', trace, ({ at, process, detail: { node } }) =>
     [`${process}-${node}`, `${node}-${process}`].some((link) => partitionedLinks(scenario, at).has(link)),
   );
-  const cause = across ? 'In a partition, nodes took the other side for dead. ' : '';
+  const cause = across ? 'In a partition, nodes took the other side for dead.' : '';
   if (defect !== undefined)
     return {
       result: 'allowed',
-      text: cause + defect,
+      text: joined([cause, defect]),
       assumes: [closerSuccessor, listLength],
       plain: defect,
       isKey: true,
     };
   if (matches.some(({ situation }) => situation === 'wrong-owner')) {
-    return { result: 'allowed', text: `A lookup named <fault>a node that did not own the key</fault>.` };
+    return { result: 'allowed', text: say`A lookup named <fault>a node that did not own the key</fault>.` };
   }
   const running = runningMembers(world);
   const wrong = withWrongSuccessor(running);
   if (wrong !== undefined)
-    return { result: 'open', text: `The run ends before ${wrong.id} has found its right successor.` };
+    return { result: 'open', text: say`The run ends before ${wrong.id} has found its right successor.` };
   const last = lastStep('found', trace, ({ detail }) => detail.purpose === 'client')?.detail;
   const nodes = count(running.size, running.size < members.size ? 'running node' : 'node');
   if (last === undefined) {
     return {
       result: 'fine',
-      text: `<settled>The ring is whole</settled>. It has ${nodes}, and each knows its right successor.`,
+      text: say`<settled>The ring is whole</settled>. It has ${nodes}, and each knows its right successor.`,
     };
   }
-  const settled = `${last.owner}, ${ownerOf(last.key, [...members.keys()]) === last.owner ? '' : 'then '}the owner of key ${last.key}`;
+  const settled = say`${last.owner}, ${ownerOf(last.key, [...members.keys()]) === last.owner ? '' : 'then '}the owner of key ${last.key}`;
   const now = count(last.hops, 'hop');
   return {
     result: 'fine',
-    text: `The ${trace.operations.length > 1 ? 'last ' : ''}lookup found <settled>${settled}</settled>, in <now>${now}</now>. The ring has ${nodes}.`,
+    text: say`The ${trace.operations.length > 1 ? 'last ' : ''}lookup found <settled>${settled}</settled>, in <now>${now}</now>. The ring has ${nodes}.`,
     focus: hopsOf(last),
   };
 }
 
-function tellDefect(members: Members): string | undefined {
+function tellDefect(members: Members): Words | undefined {
   const [one = [], other, third] = ringsOf(members);
   if (other && !third && one.length + other.length <= MAX_NAMED)
-    return `${BROKEN} in two: ${one.join(' → ')}, and ${other.join(' → ')}.`;
-  const defect = members.size === 0 ? 'no node is left on it' : ringDefect(members);
-  return defect && `${BROKEN}: ${defect}.`;
+    return say`${BROKEN} in two: ${one.join(' → ')}, and ${other.join(' → ')}.`;
+  const defect = members.size === 0 ? say`no node is left on it` : ringDefect(members);
+  return defect && say`${BROKEN}: ${defect}.`;
 }

@@ -1,5 +1,6 @@
 /** Fingers only shorten routes, and stabilization repeats. */
 
+import { say, type Words } from '#say';
 import {
   type EventId,
   type Fault,
@@ -26,7 +27,7 @@ export const tolerance: Tolerance = {
   },
 };
 
-function ofBystander(fault: Fault, hit: readonly EventId[], trace: Trace): string | undefined {
+function ofBystander(fault: Fault, hit: readonly EventId[], trace: Trace): Words | undefined {
   if (!silences(fault) && fault.kind !== 'wipe') return undefined;
   const { process } = fault;
   const answers = stepsIn('found', trace).filter(({ at, detail }) => at >= fault.at && detail.purpose === 'client');
@@ -37,15 +38,15 @@ function ofBystander(fault: Fault, hit: readonly EventId[], trace: Trace): strin
     ) ||
     stepsIn('forward', trace).some(({ detail }) => detail.to === process);
   return answers.length > 0 && !isUsed
-    ? `A lookup needs only the nodes on its route, and ${process} is not among them.`
+    ? say`A lookup needs only the nodes on its route, and ${process} is not among them.`
     : undefined;
 }
 
-function ofMessages(fault: Fault, hit: readonly EventId[], trace: Trace, world: World): string | undefined {
+function ofMessages(fault: Fault, hit: readonly EventId[], trace: Trace, world: World): Words | undefined {
   if (hit.length === 0 || fault.kind === 'crash') return undefined;
   const isForFinger = (id: EventId) =>
     (payloadAt('Lookup', trace, id) ?? payloadAt('Found', trace, id))?.purpose === 'finger';
   return hit.every(isForFinger) && statesIn(node, world).every((state) => onlySuccessor(state))
-    ? `${hit.length === 1 ? 'That lookup only refreshes a finger' : 'Those lookups only refresh fingers'}, and fingers only make routes shorter.`
+    ? say`${hit.length === 1 ? say`That lookup only refreshes a finger` : say`Those lookups only refresh fingers`}, and fingers only make routes shorter.`
     : undefined;
 }

@@ -1,5 +1,6 @@
 /** The work of the ring: to answer lookups, to let nodes join, and to stay whole. */
 
+import { say, type Words } from '#say';
 import { meanOf } from '../../../core/base/mean.ts';
 import {
   countMeasure,
@@ -27,10 +28,10 @@ import type { ChordNode } from '../algorithm/state.ts';
 import { liveSuccessor, type Members, membersAmong, ringDefect, withWrongSuccessor } from '../claims/ring.ts';
 
 export const { tellClient, clientWait } = storeClients({
-  name: ({ args }) => `the lookup of key ${args?.key}`,
+  name: ({ args }) => say`the lookup of key ${args?.key}`,
   hindrance(call, world) {
     const isLost = stateIn(node, world, call.server)?.successors.length === 0;
-    return tellUnreachable(call, world) || (isLost ? `${call.server} has no successor, so it drops lookups.` : '');
+    return tellUnreachable(call, world) || (isLost ? say`${call.server} has no successor, so it drops lookups.` : '');
   },
 });
 
@@ -63,14 +64,14 @@ export function measures(world: World, { trace, matches }: EndedRun): readonly R
   ];
 }
 
-function tellLookups({ planned, done }: Tally): string {
+function tellLookups({ planned, done }: Tally): Words {
   if (planned === 1) return done === 1 ? 'The lookup was answered.' : 'The lookup got no answer.';
-  return done === planned ? 'Every lookup was answered.' : `${planned - done} of ${planned} lookups got no answer.`;
+  return done === planned ? 'Every lookup was answered.' : say`${planned - done} of ${planned} lookups got no answer.`;
 }
 
-function tellJoins({ planned, done }: Tally): string {
-  if (planned === 1) return `The join is ${done === 1 ? '' : 'not '}complete.`;
-  return `${done} of ${planned} joins ${done === 1 ? 'is' : 'are'} complete.`;
+function tellJoins({ planned, done }: Tally): Words {
+  if (planned === 1) return say`The join is ${done === 1 ? '' : 'not '}complete.`;
+  return say`${done} of ${planned} joins ${done === 1 ? 'is' : 'are'} complete.`;
 }
 
 /** From a node's first request until it has joined. Nothing is owed to a node that has crashed. */
@@ -98,7 +99,7 @@ function outageOf(world: World): Outage | undefined {
   const obstacleOf = ({ id, successors }: ChordNode) => tellObstacles(world, id, successors.slice(0, 1));
   const wrong = withWrongSuccessor(running);
   if (wrong !== undefined)
-    return { text: `${wrong.id} has not found its right successor.`, reason: obstacleOf(wrong) || undefined };
+    return { text: say`${wrong.id} has not found its right successor.`, reason: obstacleOf(wrong) || undefined };
   const reason = [...running.values()].map(obstacleOf).find(Boolean);
   return reason === undefined ? undefined : { text: 'The ring is cut.', reason };
 }
@@ -111,8 +112,8 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const state = stateIn(node, world, process);
   if (state === undefined) return clientWait(process, world, trace);
   const { status, contacts, asked, challenger, predecessor } = state;
-  if (status === 'joining') return { text: `${process} waits to be told its successor.`, needs: contacts };
-  if (asked !== null) return { text: `${process} waits for ${asked} to name its neighbours.`, needs: [asked] };
+  if (status === 'joining') return { text: say`${process} waits to be told its successor.`, needs: contacts };
+  if (asked !== null) return { text: say`${process} waits for ${asked} to name its neighbours.`, needs: [asked] };
   if (challenger === null) return undefined;
-  return { text: `${process} waits for a sign of life from its predecessor ${predecessor}.`, needs: [predecessor] };
+  return { text: say`${process} waits for a sign of life from its predecessor ${predecessor}.`, needs: [predecessor] };
 }

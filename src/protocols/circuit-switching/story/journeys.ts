@@ -1,5 +1,6 @@
 /** Each packet's way from its sender to the receiver, read from the trace. */
 
+import { say } from '#say';
 import type { EventId, Job, Trace, TrueTime } from '../../../core/sim/define.ts';
 import { PHONE, SWITCH } from '../algorithm/cast.ts';
 import { messageAt, type Packet, stepAt } from '../algorithm/messages.ts';
@@ -33,7 +34,7 @@ export function journeysIn(trace: Trace, since: TrueTime = 0): readonly Journey[
           isStored: false,
           status: 'abandoned',
           until: trace.at(id),
-          reason: `${SWITCH} crashed and lost its queue.`,
+          reason: say`${SWITCH} crashed and lost its queue.`,
         });
   }
   return journeys;
@@ -51,7 +52,7 @@ function newsAt(trace: Trace, id: EventId): readonly [Packet, Partial<Journey>] 
   const found = stepAt(trace, id);
   if (found?.name === 'arrive') return [found.detail, { status: 'done', until, reason: undefined }];
   if (found?.name === 'overflow')
-    return [found.detail, { status: 'abandoned', until, reason: `${SWITCH} dropped packets.` }];
+    return [found.detail, { status: 'abandoned', until, reason: say`${SWITCH} dropped packets.` }];
   if (found?.name !== 'enqueue' && found?.name !== 'forward') return undefined;
   return [found.detail, { status: 'waiting', until: undefined, movedAt: until, isStored: found.name === 'enqueue' }];
 }

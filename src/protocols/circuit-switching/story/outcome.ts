@@ -1,5 +1,6 @@
 /** Both sides of the trade: the delay of the call, and the use of the line. */
 
+import { say } from '#say';
 import { meanOf } from '../../../core/base/mean.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
@@ -17,16 +18,16 @@ export function outcome(world: World, { trace }: EndedRun): OutcomeTelling {
   if (least === undefined) return { result: 'open', text: 'No packet of the call has arrived.' };
   const shortest = roundedLength(least);
   const longest = roundedLength(delays.at(-1) ?? least);
-  const delay = shortest === longest ? `was always ${longest}` : `varied from ${shortest} to ${longest}`;
+  const delay = shortest === longest ? say`was always ${longest}` : say`varied from ${shortest} to ${longest}`;
   const mean = meanOf(fileTimes(journeys, state.options.burst));
-  const files = mean !== undefined ? `, and a file took ${roundedLength(mean)} on average` : '';
-  const use = `${Math.round(100 * utilizationOf(world, trace))} % of the line’s slots were used${files}.`;
+  const files = mean !== undefined ? say`, and a file took ${roundedLength(mean)} on average` : '';
+  const use = say`${Math.round(100 * utilizationOf(world, trace))} % of the line’s slots were used${files}.`;
   return {
     result: 'fine',
     title: 'Delay and utilization',
-    text: `${hasCircuits(state) ? 'On its own circuit' : 'In the shared queue'}, the call’s delay ${delay}. ${use}`,
+    text: say`${hasCircuits(state) ? say`On its own circuit` : say`In the shared queue`}, the call’s delay ${delay}. ${use}`,
     assumes: [mayUseSlot],
-    plain: `The call’s delay ${delay}. ${use}`,
+    plain: say`The call’s delay ${delay}. ${use}`,
     isKey: true,
   };
 }

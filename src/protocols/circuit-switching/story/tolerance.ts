@@ -1,4 +1,5 @@
 /** What one sender or one packet means to the others on the line. */
+import { say } from '#say';
 import { type Fault, type FaultedRun, harmful, type Tolerance, type Why } from '../../../core/sim/define.ts';
 import { sendersIn } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -16,10 +17,10 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   if (isReserved && scenario.flaws.includes('no-reservation')) return undefined;
   if (kind === 'trigger' && stepsIn('file', trace, { process }).some(({ at }) => at === fault.at))
     return isReserved
-      ? `${process} may use only its own slots, so its file does not delay the call.`
-      : `The file of ${process} goes into the shared queue, where the call must wait its turn behind it.`;
+      ? say`${process} may use only its own slots, so its file does not delay the call.`
+      : say`The file of ${process} goes into the shared queue, where the call must wait its turn behind it.`;
   if (kind !== 'crash' && kind !== 'pause') return undefined;
   return isReserved
-    ? `${process} sends nothing meanwhile, but its slots stay reserved, so no other sender gains.`
-    : `${process} sends nothing meanwhile and has no reserved slots, so the others can use the whole line.`;
+    ? say`${process} sends nothing meanwhile, but its slots stay reserved, so no other sender gains.`
+    : say`${process} sends nothing meanwhile and has no reserved slots, so the others can use the whole line.`;
 }

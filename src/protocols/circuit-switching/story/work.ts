@@ -1,5 +1,6 @@
 /** What the line is for: the packets of the call and of the files reach the receiver. */
 
+import { say } from '#say';
 import { meanOf } from '../../../core/base/mean.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
@@ -35,8 +36,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
       // A stopped sender's job is no packet.
       const sent = planned - silent.length;
       return joined([
-        (silent.length === 0 || done < sent) && `${RECEIVER} got ${done} of ${count(sent, `${id} packet`)}.`,
-        silent.length > 0 && `${listOf(silent)} ${silent.length === 1 ? 'sends' : 'send'} no more packets.`,
+        (silent.length === 0 || done < sent) && say`${RECEIVER} got ${done} of ${count(sent, `${id} packet`)}.`,
+        silent.length > 0 && say`${listOf(silent)} ${silent.length === 1 ? 'sends' : 'send'} no more packets.`,
       ]);
     };
     return { id, isOngoing: true, jobs: all.filter(isOwn), wait: `The longest delay of a ${id} packet`, tell };

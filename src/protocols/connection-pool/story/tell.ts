@@ -1,5 +1,6 @@
 /** Tells where each socket goes, and why a request finds none. */
 
+import { say, type Words } from '#say';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
 import { keepsOpen, reuses, timeWaitLength } from '../algorithm/client.ts';
@@ -12,12 +13,12 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     open: ({ who, detail: { port, request } }) => ({
       title: 'A new connection',
-      text: `${who} opens a connection for request ${request}. That takes socket ${port}, and a round trip for the handshake.`,
+      text: say`${who} opens a connection for request ${request}. That takes socket ${port}, and a round trip for the handshake.`,
       focus,
     }),
     reuse: ({ who, detail: { request } }) => ({
       title: 'A connection is reused',
-      text: `${who} sends request ${request} over a connection from its pool. It needs no new socket and no handshake.`,
+      text: say`${who} sends request ${request} over a connection from its pool. It needs no new socket and no handshake.`,
       weight: 'key',
       focus,
     }),
@@ -25,19 +26,19 @@ export const tell = narration<typeof messages, typeof steps>({
     'no-socket': ofShortage,
     'time-out': ({ who, detail: { port, request } }) => ({
       title: 'A request times out',
-      text: `${who} times out on socket ${port}, and gives up request ${request}.`,
+      text: say`${who} times out on socket ${port}, and gives up request ${request}.`,
       weight: 'harm',
       focus,
     }),
     'time-wait': ({ who, detail: { port } }) => ({
       title: 'TIME-WAIT begins',
-      text: `${who} has closed the connection, but socket ${port} is not free yet. It stays in TIME-WAIT to discard late segments.`,
+      text: say`${who} has closed the connection, but socket ${port} is not free yet. It stays in TIME-WAIT to discard late segments.`,
       weight: 'key',
       focus,
     }),
     free: ({ who, detail: { port } }) => ({
       title: 'TIME-WAIT ends',
-      text: `TIME-WAIT ends for socket ${port}, so ${who} can use it again.`,
+      text: say`TIME-WAIT ends for socket ${port}, so ${who} can use it again.`,
       focus,
     }),
   },
@@ -45,23 +46,23 @@ export const tell = narration<typeof messages, typeof steps>({
 
 function ofAnswer({ who, detail: { request, response, isKept } }: AtStep<Answer>): Telling {
   if (request !== response) {
-    const text = `Response ${response} arrives on a connection that has been reused. ${who} takes it as the answer to request ${request}.`;
+    const text = say`Response ${response} arrives on a connection that has been reused. ${who} takes it as the answer to request ${request}.`;
     return { title: 'The wrong response', text, weight: 'harm', focus };
   }
   return {
     title: isKept ? 'Into the pool' : 'The connection closes',
-    text: `${who} gets response ${response}, and ${isKept ? 'keeps the connection open in its pool' : 'closes the connection'}.`,
+    text: say`${who} gets response ${response}, and ${isKept ? say`keeps the connection open in its pool` : 'closes the connection'}.`,
     rule: keepsOpen,
     focus,
   };
 }
 
 function ofShortage({ who, detail }: AtStep<Shortage>): Telling {
-  const text = `Request ${detail.request} fails, because ${who} <fault>has no free socket</fault>. ${tellShortage(detail)}`;
+  const text = say`Request ${detail.request} fails, because ${who} <fault>has no free socket</fault>. ${tellShortage(detail)}`;
   return { title: 'No socket is free', text, weight: 'harm', focus };
 }
 
-function tellShortage({ waiting, sockets }: Shortage): string {
-  if (waiting === 0) return 'Every socket has a connection.';
-  return `${shareOf(waiting, sockets, 'socket')} ${waiting === 1 ? 'is' : 'are'} in TIME-WAIT.`;
+function tellShortage({ waiting, sockets }: Shortage): Words {
+  if (waiting === 0) return say`Every socket has a connection.`;
+  return say`${shareOf(waiting, sockets, 'socket')} ${waiting === 1 ? 'is' : 'are'} in TIME-WAIT.`;
 }

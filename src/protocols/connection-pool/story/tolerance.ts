@@ -1,4 +1,5 @@
 /** What becomes of the request whose segment a fault hits. */
+import { say } from '#say';
 import {
   eventsOfKind,
   type Fault,
@@ -20,19 +21,20 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   const message = send !== undefined && second === undefined && 'message' in fault && messageAt(trace, send);
   if (!message) return undefined;
   const { port, request } = message.payload;
-  if (fault.kind === 'duplicate') return `${CLIENT} takes at most one answer to each segment, and discards any other.`;
+  if (fault.kind === 'duplicate')
+    return say`${CLIENT} takes at most one answer to each segment, and discards any other.`;
   if (message.type === 'Fin' || message.type === 'FinAck')
     return (
       isMissed(trace, request, world) &&
-      harmful(`${CLIENT} waits for the FIN-ACK until its timeout, so socket ${port} stays in use longer.`)
+      harmful(say`${CLIENT} waits for the FIN-ACK until its timeout, so socket ${port} stays in use longer.`)
     );
   if (stepsIn('answer', trace).some(({ detail }) => detail.request === request && detail.response === request))
-    return `${CLIENT} still gets response ${request} before its timeout.`;
+    return say`${CLIENT} still gets response ${request} before its timeout.`;
   if (!stepsIn('time-out', trace).some(({ detail }) => detail.request === request) || trace.streams) return undefined;
-  if (fault.kind === 'drop') return harmful(`In this model nothing is sent again, so request ${request} times out.`);
+  if (fault.kind === 'drop') return harmful(say`In this model nothing is sent again, so request ${request} times out.`);
   if (scenario.flaws.includes('reuse-after-timeout')) return undefined;
   return harmful(
-    `${CLIENT} gives up request ${request} and its connection at the timeout, so the late answer is of no use.`,
+    say`${CLIENT} gives up request ${request} and its connection at the timeout, so the late answer is of no use.`,
   );
 }
 

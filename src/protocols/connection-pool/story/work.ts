@@ -1,5 +1,6 @@
 /** What the client is for: each of its requests gets an answer. */
 
+import { say, type Words } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -23,14 +24,14 @@ export function work(world: World, { trace }: EndedRun): readonly Work[] {
   const jobs = [...requestJobs(trace), ...stopped];
   const tellRequests = ({ done, refused, abandoned }: Tally) =>
     joined([
-      stopped.length > 0 && `${CLIENT} sends no more requests.`,
+      stopped.length > 0 && say`${CLIENT} sends no more requests.`,
       refused + abandoned > 0 && tellFailed(refused + abandoned),
-    ]) || `${CLIENT} got ${count(done, 'response')}, and no request failed.`;
+    ]) || say`${CLIENT} got ${count(done, 'response')}, and no request failed.`;
   return [{ id: 'request', isOngoing: true, jobs, tell: tellRequests, wait: 'The longest wait for a response' }];
 }
 
-export function tellFailed(requests: number): string {
-  return `${count(requests, 'request')} failed.`;
+export function tellFailed(requests: number): Words {
+  return say`${count(requests, 'request')} failed.`;
 }
 
 export function requestJobs(trace: Trace): readonly Job[] {
@@ -81,6 +82,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(client, world, process);
   const { length } = state ? portsIn(state, 'opening', 'busy') : [];
   return length > 0
-    ? { text: `${process} waits for an answer of ${SERVER}, and sends nothing again.`, needs: [SERVER] }
+    ? { text: say`${process} waits for an answer of ${SERVER}, and sends nothing again.`, needs: [SERVER] }
     : undefined;
 }

@@ -1,4 +1,5 @@
 /** How a run ends: which values are chosen. */
+import { say, type Words } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
@@ -16,14 +17,14 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (value === undefined)
     return { result: 'open', text: 'No value is chosen by the end of the run.', safe: 'No value is chosen.' };
   if (values.length > 1)
-    return { result: 'allowed', text: `More than one value was chosen: ${listOf(values)}. There is no consensus.` };
+    return { result: 'allowed', text: say`More than one value was chosen: ${listOf(values)}. There is no consensus.` };
   if (!wasRequested(value, run))
-    return { result: 'allowed', text: `The chosen value is ${value}, which no client asked for.` };
-  const settled = `Only ${value} is chosen`;
+    return { result: 'allowed', text: say`The chosen value is ${value}, which no client asked for.` };
+  const settled = say`Only ${value} is chosen`;
   return {
     result: 'fine',
-    text: `<settled>${settled}</settled>, and every client that asked is told so.`,
-    safe: `${settled}.`,
+    text: say`<settled>${settled}</settled>, and every client that asked is told so.`,
+    safe: say`${settled}.`,
     risk: run.verdicts.every(({ holds }) => holds !== false) ? diskRisk(run) : undefined,
   };
 }
@@ -38,30 +39,26 @@ function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
     const isEarlier = (step: { process: string; at: number }) => step.process === process && step.at < at;
     if (answers.some(isEarlier) || (Object.hasOwn(scenario.initial, process) && partOf(process) === 'acceptor'))
       return {
-        text: `${process} lost its disk and forgot what it promised and accepted, so a second value can be chosen.`,
+        text: say`${process} lost its disk and forgot what it promised and accepted, so a second value can be chosen.`,
       };
     // Once a value is chosen, every later proposal has that value.
     const isOpen = chosenValues({ scenario, trace: trace.prefix(trace.countAt(at - 1)) }).length === 0;
     if (isOpen && stepsIn('propose', trace).some(isEarlier))
-      return { text: `${process} lost its disk, so it can use one ballot twice, with two different values.` };
+      return { text: say`${process} lost its disk, so it can use one ballot twice, with two different values.` };
   }
   return undefined;
 }
 
 /** A decision that a later ballot can overturn. No claim breaks until one does. */
-function tellUnsafeDecision(
-  world: World,
-  { scenario, trace }: EndedRun,
-  chosen: readonly string[],
-): string | undefined {
+function tellUnsafeDecision(world: World, { scenario, trace }: EndedRun, chosen: readonly string[]): Words | undefined {
   const [decision] = stepsIn('decide', trace);
   if (decision === undefined || hasWipe(scenario.faults)) return undefined;
   const { value } = decision.detail;
-  const decided = `${decision.process} has decided ${value}`;
-  if (!chosen.includes(value)) return `${decided}, which is not chosen.`;
+  const decided = say`${decision.process} has decided ${value}`;
+  if (!chosen.includes(value)) return say`${decided}, which is not chosen.`;
   const acceptors = statesIn(acceptor, world);
   const lacking = acceptors.filter(({ accepted }) => accepted?.value !== value).length;
   return lacking >= Math.max(majorityOf(acceptors.length), quorumsIn(scenario).promises)
-    ? `${decided}, but ${lacking} of ${acceptors.length} acceptors lack it. A later proposer can miss it.`
+    ? say`${decided}, but ${lacking} of ${acceptors.length} acceptors lack it. A later proposer can miss it.`
     : undefined;
 }

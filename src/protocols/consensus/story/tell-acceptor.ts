@@ -1,5 +1,6 @@
 /** What an acceptor promises, refuses and accepts, and when that chooses a value. */
 
+import { say, type Words } from '#say';
 import { joined, lengthText, listOf } from '../../../core/base/words.ts';
 import { type AtStep, type MessageQuery, type ProcessId, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
@@ -18,7 +19,7 @@ export function inBallot(type: string, ballot: Ballot): MessageQuery {
 
 export function ofPromise({ who, detail }: AtStep<{ ballot: Ballot; accepted: Proposal | null }>): Telling {
   return {
-    text: `${who} promises ballot ${ballotText(detail.ballot)} and <now>reports that it has accepted</now> ${detail.accepted?.value ?? 'nothing'}.`,
+    text: say`${who} promises ballot ${ballotText(detail.ballot)} and <now>reports that it has accepted</now> ${detail.accepted?.value ?? 'nothing'}.`,
     title: detail.accepted ? 'A value is reported' : 'A promise',
     weight: detail.accepted ? 'turn' : 'detail',
     rule: mayPromise,
@@ -37,15 +38,15 @@ export function ofRefusal(at: AtStep<{ ballot: Ballot; promised: Ballot }>): Tel
   const isStuck = promised.round > 1 && chosenValues({ scenario, trace: past }, RECENT).length === 0;
   const isOwn = ballot.process === promised.process;
   const cause = isOwn
-    ? `${ballot.process}’s retry overtook its own slow message`
-    : `${promised.process} outbid ${ballot.process}`;
+    ? say`${ballot.process}’s retry overtook its own slow message`
+    : say`${promised.process} outbid ${ballot.process}`;
   return {
     text: joined([
-      `${who} <fault>refuses</fault> ballot ${ballotText(ballot)}: it has promised ${ballotText(promised)}, which is higher.`,
-      isStuck && `${cause}, and Paxos has chosen nothing yet.`,
+      say`${who} <fault>refuses</fault> ballot ${ballotText(ballot)}: it has promised ${ballotText(promised)}, which is higher.`,
+      isStuck && say`${cause}, and Paxos has chosen nothing yet.`,
     ]),
     assumes: isOwn ? [nextRound, keepsBallot] : [],
-    plain: `${who} refuses ballot ${ballotText(ballot)}.`,
+    plain: say`${who} refuses ballot ${ballotText(ballot)}.`,
     title: `${ballot.process} is refused`,
     weight: 'key',
     rule: decided(mayPromise) ? mayPromise : mayAccept,
@@ -77,9 +78,9 @@ function ofBrokenPromise({ who, detail: { ballot, value }, past }: AtStep<Propos
     ...(restart ? [{ event: restart, words: 'forgets', tone: 'fault' } as const] : []),
   ];
   return {
-    text: `${who} promised ${rival} to refuse lower ballots${restart ? ', but forgot that in a crash' : ''}. It <fault>${fault}</fault>, and accepts ${value} in a lower ballot.`,
+    text: say`${who} promised ${rival} to refuse lower ballots${restart ? say`, but forgot that in a crash` : ''}. It <fault>${fault}</fault>, and accepts ${value} in a lower ballot.`,
     assumes: [mayPromise, newPromise],
-    plain: `${who} ${fault} to ${rival}, and accepts ${value} in a lower ballot.`,
+    plain: say`${who} ${fault} to ${rival}, and accepts ${value} in a lower ballot.`,
     title: 'Broken promise',
     weight: 'harm',
     focus: { chain: 1, effects: false, notes },
@@ -100,7 +101,7 @@ function ofLowerAccept({
   if (chosen.length !== 1 || chosen[0]?.value !== old.value) return undefined;
   const context = [{ ...inBallot('Accept', old.ballot), to: who }];
   return {
-    text: `Paxos has chosen ${old.value}. But ${who} replaces it with ${value} <fault>from a lower ballot</fault>, which it should refuse.`,
+    text: say`Paxos has chosen ${old.value}. But ${who} replaces it with ${value} <fault>from a lower ballot</fault>, which it should refuse.`,
     despite: [mayAccept],
     title: 'A lower ballot',
     weight: 'harm',
@@ -119,10 +120,10 @@ function ofCount(at: AtStep<Proposal>): Telling {
   const voters = [...new Set(votes.map(({ process }) => process))];
   const focus = { chain: 1, effects: false, also: [{ ...inBallot('Accept', ballot), to: voters }] };
   const other = chosenValues({ scenario, trace: past }, RECENT).find((one) => one.value !== value);
-  const have = `${voters.length === 1 ? 'has' : 'have'} accepted ${value}`;
-  const now = `${voters.length} of ${all} acceptors ${have}`;
+  const have = say`${voters.length === 1 ? 'has' : 'have'} accepted ${value}`;
+  const now = say`${voters.length} of ${all} acceptors ${have}`;
   if (other !== undefined && voters.length >= quorum) {
-    const text = `${now}, so it is chosen. But ${other.value} was <fault>chosen before</fault>.`;
+    const text = say`${now}, so it is chosen. But ${other.value} was <fault>chosen before</fault>.`;
     return {
       text,
       despite: [mayAccept],
@@ -132,17 +133,17 @@ function ofCount(at: AtStep<Proposal>): Telling {
     };
   }
   if (other !== undefined && accepts.some(({ detail }) => isBelow(ballot, detail.ballot))) {
-    const text = `${listOf(voters)} ${have}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`;
+    const text = say`${listOf(voters)} ${have}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`;
     return { text, title: 'Another value is accepted', weight: 'key', focus };
   }
   const replaced = other === undefined && tellReplacement(at, voters.length < quorum ? [who] : voters);
   if (voters.length < quorum && replaced) return { text: replaced, title: 'A value is replaced', focus };
   if (voters.length < quorum) {
-    const text = `${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`;
+    const text = say`${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`;
     return { text, title: `${who} accepts`, weight: 'detail', focus };
   }
   if (new Set(votes.filter((vote) => vote.at < event.at).map(({ process }) => process)).size >= quorum) {
-    const text = joined([`${now} in ballot ${ballotText(ballot)}. It was chosen already.`, replaced]);
+    const text = joined([say`${now} in ballot ${ballotText(ballot)}. It was chosen already.`, replaced]);
     return { text, title: `${who} accepts too`, weight: replaced ? 'turn' : 'detail', focus };
   }
   const wasChosen = chosenValues({ scenario, trace: past.prefix(votes[0]?.id ?? 0) }, RECENT).length > 0;
@@ -155,10 +156,10 @@ function ofCount(at: AtStep<Proposal>): Telling {
     'Paxos needs a majority twice: first to promise, then to accept.';
   return {
     text: calm
-      ? `${calm.text} ${now}: ${value} <settled>is chosen</settled>.`
+      ? say`${calm.text} ${now}: ${value} <settled>is chosen</settled>.`
       : joined([
           idea,
-          `${now} in ballot ${ballotText(ballot)}: ${value} <settled>is chosen</settled>${wasChosen ? ' again' : ''}.`,
+          say`${now} in ballot ${ballotText(ballot)}: ${value} <settled>is chosen</settled>${wasChosen ? ' again' : ''}.`,
           replaced,
         ]),
     title: isFirst ? 'A value is chosen' : 'A later ballot wins',
@@ -171,13 +172,13 @@ function ofCount(at: AtStep<Proposal>): Telling {
 function tellReplacement(
   { event, detail, past }: AtStep<Proposal>,
   acceptors: readonly ProcessId[],
-): string | undefined {
+): Words | undefined {
   for (const process of acceptors) {
     const [before, now] = stepsIn('accept', past, { process, latest: 2 });
     if (before === undefined || now?.at !== event.at) continue;
     const old = before.detail;
     if (old.value !== detail.value && isBelow(old.ballot, detail.ballot))
-      return `${process} accepts ${detail.value} after ${old.value}. It may: the ballot is higher, and ${old.value} was not chosen.`;
+      return say`${process} accepts ${detail.value} after ${old.value}. It may: the ballot is higher, and ${old.value} was not chosen.`;
   }
   return undefined;
 }
@@ -187,8 +188,8 @@ function tellCalm({ event, detail: { ballot }, scenario, past, world }: AtStep<P
   if (ballot.round === 1) return undefined;
   const { gst = 0 } = scenario.model;
   if (gst > 0 && gst <= event.at) {
-    const unbounded = `Until ${lengthText(gst)}, delays had no bound and no ballot won.`;
-    return { text: `${unbounded} Now ballot ${ballotText(ballot)} gets through.` };
+    const unbounded = say`Until ${lengthText(gst)}, delays had no bound and no ballot won.`;
+    return { text: say`${unbounded} Now ballot ${ballotText(ballot)} gets through.` };
   }
   const rival = world().processes.find(
     ({ id, status, snapshot }) => id !== ballot.process && status === 'up' && snapshot.value === 'refused',
@@ -196,9 +197,9 @@ function tellCalm({ event, detail: { ballot }, scenario, past, world }: AtStep<P
   const since = rival && past.steps('role').findLast((id) => past.lane(id) === rival.lane);
   if (rival === undefined || since === undefined) return undefined;
   const [shortest, longest] = stateIn(proposer, world(), rival.id)?.options.backoff ?? [];
-  const words = shortest === longest ? 'waits' : 'waits a random time';
+  const words = shortest === longest ? 'waits' : say`waits a random time`;
   return {
-    text: `${rival.id} ${words} before it tries again, so ${ballot.process} can finish.`,
-    focus: { notes: [{ event: since, words, tone: 'now' }] },
+    text: say`${rival.id} ${words} before it tries again, so ${ballot.process} can finish.`,
+    focus: { notes: [{ event: since, words: String(words), tone: 'now' }] },
   };
 }

@@ -1,5 +1,6 @@
 /** The sentence of the moment: what a proposer may propose and why, and what it decides. */
 
+import { say } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -43,10 +44,10 @@ function ofAnswer({ who, event, past, isOriginal }: AtEvent<'respond'>): Telling
   const { value } = past.asked(event.operation);
   const { status, result } = past.answered(event.operation) ?? {};
   if (status !== 'ok' || result === value) return undefined;
-  const plain = `${who} asked for ${value}, but is told that ${result} is chosen.`;
+  const plain = say`${who} asked for ${value}, but is told that ${result} is chosen.`;
   const informed = informedProposer(past, who);
   const why = informed
-    ? `${informed} knew that already, so it started no new ballot.`
+    ? say`${informed} knew that already, so it started no new ballot.`
     : isOriginal && 'Paxos chooses only one value, and every later request gets that one.';
   const text = joined([plain, why]);
   return { text, plain, title: `${who} gets another value`, weight: 'detail' };
@@ -72,9 +73,9 @@ function ofPrepare(at: Occasion): Telling | undefined {
   const isFirst = ballot.round === 1 || ballot.round === roundAtStart(who, scenario) + 1;
   const hasTimedOut = event.cause !== undefined && past.word(event.cause) === 'timeout';
   const text = hasTimedOut
-    ? `${who} times out. It <now>asks the acceptors</now> to promise a higher ballot, ${ballotText(ballot)}.`
-    : `${who} starts a Paxos attempt, ballot ${ballotText(ballot)}. It <now>asks the acceptors</now> to promise to refuse all lower ballots.`;
-  const plain = `${who} asks the acceptors to promise ballot ${ballotText(ballot)}.`;
+    ? say`${who} times out. It <now>asks the acceptors</now> to promise a higher ballot, ${ballotText(ballot)}.`
+    : say`${who} starts a Paxos attempt, ballot ${ballotText(ballot)}. It <now>asks the acceptors</now> to promise to refuse all lower ballots.`;
+  const plain = say`${who} asks the acceptors to promise ballot ${ballotText(ballot)}.`;
   const telling = { text, plain, focus: { chain: 0 } };
   if (isFirst) return { ...telling, title: `${who} prepares` };
   return ofMinority(at) ?? { ...telling, title: `${who} tries again` };
@@ -87,11 +88,11 @@ function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
   const reached = inReach(world(), who, acceptors).length;
   const needed = quorumsIn(scenario).promises;
   if (reached >= needed || needed > acceptors.length) return undefined;
-  const fault = `is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
+  const fault = say`is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
   const isMinority = reached < majorityOf(acceptors.length);
   return {
     text: joined([
-      `${who} <fault>${fault}</fault>, and needs ${count(needed, 'promise')}.`,
+      say`${who} <fault>${fault}</fault>, and needs ${count(needed, 'promise')}.`,
       isMinority && 'It tries again, but in Paxos a minority cannot choose a value.',
     ]),
     title: isMinority ? 'No majority' : 'Too few acceptors',
@@ -104,7 +105,7 @@ function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
 function ofEarlyChoice({ who, decided }: Occasion): Telling | undefined {
   const decision = decided(hasEnoughPromises);
   if (!decision?.departs || decided(adoptsValue)) return undefined;
-  const text = `${who} goes on with ${count(decision.facts.promises, 'promise')}, which is not a majority.`;
+  const text = say`${who} goes on with ${count(decision.facts.promises, 'promise')}, which is not a majority.`;
   return { text, title: 'Too few promises', despite: [hasEnoughPromises] };
 }
 
@@ -123,26 +124,26 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
   };
   const majority = majorityOf(acceptors.length);
   if (promises.length < majority) {
-    const text = `${who} has a promise from only ${promises.length} of ${acceptors.length} acceptors. It needs ${majority}, but proposes ${value}.`;
+    const text = say`${who} has a promise from only ${promises.length} of ${acceptors.length} acceptors. It needs ${majority}, but proposes ${value}.`;
     return { ...proposes, text, rule: hasEnoughPromises, despite: [hasEnoughPromises] };
   }
-  const now = 'A majority has promised';
+  const now = say`A majority has promised`;
   if (adopted === null && decided(ownIsRequested)?.departs) {
-    const text = `${now}. ${who} proposes ${value}, which <fault>no client has requested</fault>.`;
+    const text = say`${now}. ${who} proposes ${value}, which <fault>no client has requested</fault>.`;
     const invention = { chain: 0, fault: inBallot('Accept', ballot) };
     return { ...proposes, text, weight: 'harm', rule: ownIsRequested, focus: invention };
   }
   if (adopted === null)
     return {
       ...proposes,
-      text: `<now>${now}</now> and reports no value. ${who} may propose its own: ${value}.`,
+      text: say`<now>${now}</now> and reports no value. ${who} may propose its own: ${value}.`,
     };
   const reported = decided(adoptsValue)?.facts.reportedValue;
   if (value !== reported) {
-    const text = `The promises report ${reported}, which may have won already. ${who} <fault>ignores it</fault> and proposes its own ${value}.`;
+    const text = say`The promises report ${reported}, which may have won already. ${who} <fault>ignores it</fault> and proposes its own ${value}.`;
     return { ...proposes, text, despite: [adoptsValue], weight: 'harm' };
   }
-  if (requested === value) return { ...proposes, text: `A promise reported ${value}: ${who} proposes it again.` };
+  if (requested === value) return { ...proposes, text: say`A promise reported ${value}: ${who} proposes it again.` };
   const givesWay = { ...proposes, title: `${who} gives way`, weight: 'key' } as const;
   const reports = stepsIn('promise', past, RECENT).flatMap(({ process, detail }) =>
     promises.includes(process) && isSame(detail.ballot, ballot) && detail.accepted
@@ -153,14 +154,14 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
   const reporters = reports.filter((one) => isSame(one.ballot, adopted)).map(({ process }) => process);
   const reporter = tellReporter(at, adopted, reporters);
   if (reporter !== undefined) {
-    const text = `${reporter.text} Its promise reports ${value}, so Paxos plays safe: ${who} <now>must propose</now> ${value}, not its own ${requested}.`;
+    const text = say`${reporter.text} Its promise reports ${value}, so Paxos plays safe: ${who} <now>must propose</now> ${value}, not its own ${requested}.`;
     return { ...givesWay, text, focus: { ...focus, ...reporter.focus } };
   }
   const rival = reports.find((one) => one.value !== value && one.ballot.round < adopted.round);
   const news = rival
-    ? `${rival.value} from ballot ${rival.ballot.round} and ${value} from ballot ${adopted.round}. The newest`
-    : `${value}. That value`;
-  const text = `${who} wants ${requested}, but the promises report ${news} may have won already, so Paxos says that ${who} <now>must propose</now> ${value}.`;
+    ? say`${rival.value} from ballot ${rival.ballot.round} and ${value} from ballot ${adopted.round}. The newest`
+    : say`${value}. That value`;
+  const text = say`${who} wants ${requested}, but the promises report ${news} may have won already, so Paxos says that ${who} <now>must propose</now> ${value}.`;
   return { ...givesWay, text };
 }
 
@@ -171,10 +172,11 @@ function tellReporter({ past }: Occasion, ballot: Ballot, reporters: readonly st
     const event = restartAfter(past, id);
     if (event !== undefined && past.word(event) !== 'wiped')
       return {
-        text: `${process} kept ${detail.value} on disk through its crash.`,
+        text: say`${process} kept ${detail.value} on disk through its crash.`,
         focus: { notes: [{ event, words: `restarts with ${detail.value}`, tone: 'settled' }] },
       };
-    if (accepts.length === 1) return { text: `Only ${process} took ${detail.value} in ballot ${ballotText(ballot)}.` };
+    if (accepts.length === 1)
+      return { text: say`Only ${process} took ${detail.value} in ballot ${ballotText(ballot)}.` };
   }
   return undefined;
 }
@@ -189,18 +191,16 @@ function ofWrongDecision({
 }: AtStep<Proposal>): Telling | undefined {
   const focus = { chain: 0, effects: false, also: [inBallot('Accept', ballot)] };
   if (!wasRequested(value, { trace: past, scenario })) {
-    const fault = 'no client asked for it';
-    const text = `The acceptors have chosen “${value}”, but <fault>${fault}</fault>: ${ballot.process} made that value up. Agreement alone is not enough.`;
+    const text = say`The acceptors have chosen “${value}”, but <fault>no client asked for it</fault>: ${ballot.process} made that value up. Agreement alone is not enough.`;
     return { text, title: 'An invented value wins', weight: 'harm', focus };
   }
   const other = lastStep('decide', past, ({ detail }) => detail.value !== value);
   if (other === undefined) return undefined;
   const { departs, facts } = decided(hasEnoughAccepts) ?? {};
-  const fault = 'Two values have won';
   return {
     text: joined([
-      `<fault>${fault}</fault>: ${who} decides ${value}, but ${other.process} has decided ${other.detail.value}.`,
-      departs && `Each needed only ${facts?.accepts} of ${facts?.acceptors} acceptors, not a majority.`,
+      say`<fault>Two values have won</fault>: ${who} decides ${value}, but ${other.process} has decided ${other.detail.value}.`,
+      departs && say`Each needed only ${facts?.accepts} of ${facts?.acceptors} acceptors, not a majority.`,
     ]),
     despite: [hasEnoughAccepts, replyCounts],
     title: 'Two decisions',

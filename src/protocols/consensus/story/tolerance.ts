@@ -1,4 +1,5 @@
 /** One proposer and a majority of acceptors are enough. */
+import { say, type Words } from '#say';
 import { own } from '../../../core/base/own.ts';
 import {
   type EventId,
@@ -43,7 +44,7 @@ function whyHarmless(
   fault: Fault,
   { scenario, trace }: RunSoFar,
   [send, second]: readonly EventId[],
-): string | undefined {
+): Words | undefined {
   const { processes, flaws, faults } = scenario;
   if (fault.kind === 'trigger') {
     const isSafe = flaws.every((id) => id === 'no-back-off') && !faults.some(({ kind }) => kind === 'wipe');
@@ -62,11 +63,11 @@ function whyHarmless(
   return fault.kind === 'drop' ? ofLoss(trace, send) : undefined;
 }
 
-function ofLoss(trace: Trace, send: EventId): string | undefined {
+function ofLoss(trace: Trace, send: EventId): Words | undefined {
   const to = trace.lanes[trace.to(send)] ?? '';
   const type = trace.word(send);
   const isNews = type === 'Decided' || (type === 'Accepted' && partOf(to) === 'learner');
   return isNews && stepsIn('decide', trace, { process: to }).length > 0
-    ? `${to} learns the chosen value from other messages.`
+    ? say`${to} learns the chosen value from other messages.`
     : undefined;
 }

@@ -1,5 +1,6 @@
 /** What a fault can change in Paxos, and what its processes wait for. */
 
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -41,24 +42,24 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
     const [wait] = inReach(world, process, proposers)
       .filter((id) => stateIn(proposer, world, id)?.waiting.some(({ client }) => client === process))
       .flatMap((id) => proposerWait(id, world) ?? []);
-    return wait ?? { text: `${process} waits for an answer from a proposer.`, needs: proposers };
+    return wait ?? { text: say`${process} waits for an answer from a proposer.`, needs: proposers };
   }
   if (roleIn(world, process) !== 'learning') return proposerWait(process, world);
-  return { text: `${process} waits to hear that a value is chosen.`, needs: those('acceptor', processes) };
+  return { text: say`${process} waits to hear that a value is chosen.`, needs: those('acceptor', processes) };
 }
 
 function proposerWait(via: ProcessId, world: World): Wait | undefined {
   const state = stateIn(proposer, world, via);
   if (!state?.ballot) return undefined;
   const role = roleIn(world, via);
-  const ballot = `ballot ${ballotText(state.ballot)}`;
-  if (role === 'refused') return { text: `${via} was refused in ${ballot}, and waits before it tries again.`, via };
+  const ballot = say`ballot ${ballotText(state.ballot)}`;
+  if (role === 'refused') return { text: say`${via} was refused in ${ballot}, and waits before it tries again.`, via };
   if (role !== 'preparing' && role !== 'proposing') return undefined;
   const answers = role === 'preparing' ? state.promises : state.acceptances;
   const needed = quorumsOf(state.rules, state.acceptors.length)[role === 'preparing' ? 'promises' : 'accepts'];
   if (needed > state.acceptors.length) return undefined;
   return {
-    text: `${via} has ${count(answers.length, role === 'preparing' ? 'promise' : 'acceptance')} for ${ballot}, and needs ${needed}.`,
+    text: say`${via} has ${count(answers.length, role === 'preparing' ? 'promise' : 'acceptance')} for ${ballot}, and needs ${needed}.`,
     needs: state.acceptors.filter((id) => !answers.includes(id)),
     via,
   };

@@ -1,5 +1,6 @@
 /** The sentence of the moment: which keys move, and why. */
 
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -32,21 +33,21 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     change({ who, detail }) {
       const now = changeText(detail);
-      const text = `${who} begins to <now>${now}</now>. ${percentOf(detail.hashes)} of all hashes get a new owner.`;
+      const text = say`${who} begins to <now>${now}</now>. ${percentOf(detail.hashes)} of all hashes get a new owner.`;
       return { text, title: `Order: ${now}`, despite: [mayBegin], focus: { chain: 0 } };
     },
     give({ who, detail, decided }) {
-      const now = `sends ${keysText(detail.keys)} away`;
+      const now = say`sends ${keysText(detail.keys)} away`;
       const text = decided(stopsServing)?.result
-        ? `${who} stops serving the hashes that it loses, and <now>${now}</now>.`
-        : `${who} <now>${now}</now>, but goes on serving.`;
+        ? say`${who} stops serving the hashes that it loses, and <now>${now}</now>.`
+        : say`${who} <now>${now}</now>, but goes on serving.`;
       return { text, title: `${who} sends keys`, rule: stopsServing, focus: { chain: 0 } };
     },
     take: ofTake,
     delete({ who, detail: { keys, to } }) {
       if (keys.length === 0) return undefined;
       return {
-        text: `<now>${to} has confirmed</now>, so ${who} deletes ${keysText(keys)}.`,
+        text: say`<now>${to} has confirmed</now>, so ${who} deletes ${keysText(keys)}.`,
         title: 'Old copies go',
         focus: ARRIVAL,
       };
@@ -63,7 +64,9 @@ function ofTimer(at: AtEvent<'timer'>): Telling | undefined {
   const { who, event, world } = at;
   if (event.timer !== 'resend') return tellClient(at);
   const wait = handoverWait(who, world());
-  return wait && { text: `${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } };
+  return (
+    wait && { text: say`${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } }
+  );
 }
 
 function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly from: ProcessId }>): Telling {
@@ -71,7 +74,7 @@ function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly
   const shared = keys.filter((key) => giver && serves(giver, key));
   if (shared.length === 0) {
     return {
-      text: `${who} stores <now>${keysText(keys)} from ${from}</now>, and now serves those hashes.`,
+      text: say`${who} stores <now>${keysText(keys)} from ${from}</now>, and now serves those hashes.`,
       title: `${who} takes over`,
       // An empty handover must not hide another of the same instant.
       weight: keys.length === 0 ? 'detail' : 'turn',
@@ -81,12 +84,12 @@ function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly
   }
   const changed = shared.find((key) => giver?.entries.get(key)?.value !== taker?.entries.get(key)?.value);
   const write =
-    changed === undefined ? '' : ` Only ${from} has the write ${changed}=${giver?.entries.get(changed)?.value}.`;
+    changed === undefined ? '' : say` Only ${from} has the write ${changed}=${giver?.entries.get(changed)?.value}.`;
   return {
-    text: `${from} sent ${keysText(shared)} to ${who} but went on serving, so there are <fault>two owners</fault>.${write}`,
+    text: say`${from} sent ${keysText(shared)} to ${who} but went on serving, so there are <fault>two owners</fault>.${write}`,
     title: 'Two owners',
     assumes: [mayBegin, keysAreNew],
-    plain: `${from} and ${who} both serve ${keysText(shared)}.`,
+    plain: say`${from} and ${who} both serve ${keysText(shared)}.`,
     weight: 'harm',
     focus: ARRIVAL,
   };
@@ -101,25 +104,25 @@ function ofChanged({ who, detail, scenario, world }: AtStep<Epoch>): Telling | u
   const moves = movesOf(placement, change);
   const named = (end: 'from' | 'to') => {
     const ids = [...new Set(moves.map((move) => move[end]))].sort();
-    return ids.length === 0 || ids.length > 2 ? `${ids.length} servers` : listOf(ids);
+    return ids.length === 0 || ids.length > 2 ? say`${ids.length} servers` : listOf(ids);
   };
-  const now = `${keys.filter((key) => key.moves).length} of ${keys.length} keys moved`;
+  const now = say`${keys.filter((key) => key.moves).length} of ${keys.length} keys moved`;
   const added = change.after.find((id) => !change.before.includes(id));
   const removed = change.before.find((id) => !change.after.includes(id));
   const arcs = placement.virtualNodes > 1 ? 'arcs' : 'arc';
   const onRing =
     added === undefined
-      ? `${removed} left, and its ${arcs} went to ${named('to')}`
-      : `${added} joined, and took its ${arcs} from ${named('from')}`;
+      ? say`${removed} left, and its ${arcs} went to ${named('to')}`
+      : say`${added} joined, and took its ${arcs} from ${named('from')}`;
   const virtual =
-    placement.virtualNodes > 1 ? `Each server has ${placement.virtualNodes} positions (virtual nodes). ` : '';
-  const rest = added === undefined ? `The busiest now serves ${busiestShare(world())}.` : 'The others stay.';
+    placement.virtualNodes > 1 ? say`Each server has ${placement.virtualNodes} positions (virtual nodes). ` : '';
+  const rest = added === undefined ? say`The busiest now serves ${busiestShare(world())}.` : 'The others stay.';
   const where = (sent: Of<'Keys'>['payload']) => sent.change.epoch === change.epoch && sent.entries.length > 0;
   return {
     text:
       placement.rule === 'ring'
-        ? `${virtual}${onRing}: <now>${now}</now>. ${rest}`
-        : `${added ? `${added} joined` : `${removed} left`}, so a key’s owner is now its hash mod ${change.after.length}, not mod ${change.before.length}: <now>${now}</now> (the filled ones).`,
+        ? say`${virtual}${onRing}: <now>${now}</now>. ${rest}`
+        : say`${added ? say`${added} joined` : say`${removed} left`}, so a key’s owner is now its hash mod ${change.after.length}, not mod ${change.before.length}: <now>${now}</now> (the filled ones).`,
     title: placement.rule === 'ring' ? now : `Mod n: ${now}`,
     assumes: [mayBegin, keysAreNew],
     weight: scenario.clients.length === 0 ? 'key' : 'turn',
@@ -133,8 +136,8 @@ function ofAccess({ who, detail: { key, value }, world }: AtStep<Access>, kind: 
   const isSentAway = state !== undefined && ownerIn(state, key) !== who;
   return {
     text: isSentAway
-      ? `${who} <now>${now}</now>, although it has already sent ${key} to its new owner.`
-      : `The key ${key} has the hash ${hashOf(key)}, which ${who} serves. It <now>${now}</now>.`,
+      ? say`${who} <now>${now}</now>, although it has already sent ${key} to its new owner.`
+      : say`The key ${key} has the hash ${hashOf(key)}, which ${who} serves. It <now>${now}</now>.`,
     title: `A ${kind} of ${key}`,
     assumes: isSentAway ? [mayBegin, keysAreNew] : [],
     focus: { chain: 1 },
@@ -149,17 +152,17 @@ function ofRefusal({ who, detail, world }: AtStep<{ readonly key: string; readon
   const isMoving = serving.length === 0;
   const place =
     isMoving || serving.some(({ id }) => id === owner)
-      ? `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}`
-      : `${who} believes that ${key} belongs to ${owner}, but ${serving[0]?.id} serves it`;
+      ? say`The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}`
+      : say`${who} believes that ${key} belongs to ${owner}, but ${serving[0]?.id} serves it`;
   const where = ({ entries }: Of<'Keys'>['payload']) => entries.some((one) => one.key === key);
   return {
     text:
       owner === who || state?.change.epoch === 0
-        ? `${who} does not serve ${key} now, so it <fault>refuses</fault>. ${client} must try again later.`
-        : `${place}. ${who} <fault>refuses</fault>, and tells ${client} its list of servers.`,
+        ? say`${who} does not serve ${key} now, so it <fault>refuses</fault>. ${client} must try again later.`
+        : say`${place}. ${who} <fault>refuses</fault>, and tells ${client} its list of servers.`,
     title: `${who} refuses`,
     assumes: [mayBegin, keysAreNew],
-    plain: `${who} does not serve ${key}, so it refuses.`,
+    plain: say`${who} does not serve ${key}, so it refuses.`,
     weight: 'key',
     focus: { chain: 1, also: isMoving ? [{ type: 'Keys', where }] : [], fault: { type: 'NotHere' }, key: 'NotHere' },
   };

@@ -1,4 +1,5 @@
 /** Orders are numbered and repeated, and the controller serves no key. */
+import { say } from '#say';
 import { eventsOfKind, ifHarmless, silences, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { isController } from '../algorithm/options.ts';
 import { server, stopsServing } from '../algorithm/server.ts';
@@ -12,7 +13,7 @@ export const tolerance: Tolerance = {
     if (fault.kind === 'trigger') return fault.timer === 'resend' && once;
     if (fault.kind === 'duplicate') return isHandover && once;
     if (hit.length === 0 && silences(fault) && isController(fault.process))
-      return ifHarmless(`${fault.process} only changes the list of servers, and they serve their keys without it.`);
+      return ifHarmless(say`${fault.process} only changes the list of servers, and they serve their keys without it.`);
     if (!isHandover || fault.kind === 'delay' || !statesIn(server, world).every((state) => stopsServing(state)))
       return undefined;
     const since = trace.at(Math.min(...hit));

@@ -1,4 +1,5 @@
 /** The work of the store: to answer clients, to carry out changes of servers, and to serve every hash. */
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -35,7 +36,7 @@ export const { tellClient, clientWait } = storeClients({
     const giver = servers.find((one) => one.takers.length > 0 && one.entries.get(key) !== undefined);
     if (giver === undefined || servers.some((one) => serves(one, key))) return tellUnreachable(call, world);
     return joined([
-      `No server serves ${key} while it moves.`,
+      say`No server serves ${key} while it moves.`,
       tellObstacles(world, giver.id, [giver.id, ...giver.takers]),
     ]);
   },
@@ -68,9 +69,9 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
   ];
 }
 
-function tellOrders({ planned, done }: Tally): string {
-  if (planned === 1) return `The change of servers is ${done === 1 ? '' : 'not '}complete.`;
-  return `${done} of ${planned} changes of servers ${done === 1 ? 'is' : 'are'} complete.`;
+function tellOrders({ planned, done }: Tally): Words {
+  if (planned === 1) return say`The change of servers is ${done === 1 ? '' : 'not '}complete.`;
+  return say`${done} of ${planned} changes of servers ${done === 1 ? 'is' : 'are'} complete.`;
 }
 
 /** A job for each order to add or remove a server, unless the controller found nothing to do. */
@@ -107,11 +108,11 @@ function outageOf(world: World): Outage | undefined {
     away.length > 0
       ? joined([tellObstacles(world, undefined, away), 'Hashing alone makes no copies.'])
       : giver && tellUnfinished(giver, world);
-  return { text: `${percentOf(unserved)} of all hashes are out of service.`, reason };
+  return { text: say`${percentOf(unserved)} of all hashes are out of service.`, reason };
 }
 
-function tellUnfinished({ id, takers }: Server, world: World): string {
-  return joined([`${id} has not finished handing keys over.`, tellObstacles(world, id, [id, ...takers])]);
+function tellUnfinished({ id, takers }: Server, world: World): Words {
+  return joined([say`${id} has not finished handing keys over.`, tellObstacles(world, id, [id, ...takers])]);
 }
 
 function unservedHashes(world: World): number {
@@ -128,10 +129,11 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
 
 export function handoverWait(process: ProcessId, world: World): Wait | undefined {
   const takers = stateIn(server, world, process)?.takers ?? [];
-  if (takers.length > 0) return { text: `${process} waits for ${listOf(takers)} to confirm the keys.`, needs: takers };
+  if (takers.length > 0)
+    return { text: say`${process} waits for ${listOf(takers)} to confirm the keys.`, needs: takers };
   const givers = stateIn(controller, world, process)?.givers ?? [];
   if (givers.length === 0) return undefined;
   const further = givers.map((id) => tellObstacles(world, id, stateIn(server, world, id)?.takers ?? []));
   const why = tellObstacles(world, process, givers) || further.find(Boolean);
-  return { text: joined([`${process} waits for ${listOf(givers)} to report the handover done.`, why]) };
+  return { text: joined([say`${process} waits for ${listOf(givers)} to report the handover done.`, why]) };
 }

@@ -1,5 +1,6 @@
 /** Whether the replicas agree at the end, and whether the result is the one that their clients asked for. */
 
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
@@ -10,9 +11,9 @@ import { haveSameState } from '../claims/claims.ts';
 import { lostWrites, replicationOf, survivingStates } from './work.ts';
 
 const HARMS = [
-  ['counted-once', 'An update was counted twice'],
-  ['removed-stays-removed', 'A removed item came back'],
-  ['causal-order', 'An operation was applied before one that it depends on'],
+  ['counted-once', say`An update was counted twice`],
+  ['removed-stays-removed', say`A removed item came back`],
+  ['causal-order', say`An operation was applied before one that it depends on`],
 ] as const;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
@@ -25,27 +26,27 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (updates.length === 0) return { text: 'No update has been made.', result: 'open' };
   const agree = others.every((other) => haveSameState(first, other));
   const ending = agree
-    ? `${survivorsDo(world, 'has', 'have')} ${first.data.time === 0 ? 'nothing' : contentOf(first.data)}`
-    : 'The replicas still differ';
+    ? say`${survivorsDo(world, 'has', 'have')} ${first.data.time === 0 ? 'nothing' : contentOf(first.data)}`
+    : say`The replicas still differ`;
   const made = count(updates.length, 'update');
   for (const [id, fault] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
       return {
-        text: `<fault>${fault}</fault>. ${ending} after ${made}.`,
+        text: say`<fault>${fault}</fault>. ${ending} after ${made}.`,
         assumes: [mergedCounts],
         result: 'allowed',
       };
-  if (!agree) return { text: `${ending}.`, result: 'open' };
+  if (!agree) return { text: say`${ending}.`, result: 'open' };
   const lost = lostWrites(updates, first).at(-1);
   if (lost === undefined)
     return {
-      text: `<settled>${ending}</settled> after ${made}. No client had to wait for another replica.`,
+      text: say`<settled>${ending}</settled> after ${made}. No client had to wait for another replica.`,
       result: 'fine',
       risk: reuseRisk(run, replicationOf, 'an update'),
     };
-  const fault = `${changeText(lost)} is lost`;
+  const fault = say`${changeText(lost)} is lost`;
   return {
-    text: `<settled>${ending}</settled>, but <fault>${fault}</fault>. A register keeps only one of two concurrent writes.`,
+    text: say`<settled>${ending}</settled>, but <fault>${fault}</fault>. A register keeps only one of two concurrent writes.`,
     result: 'allowed',
   };
 }

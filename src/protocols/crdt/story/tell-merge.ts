@@ -1,5 +1,6 @@
 /** The sentence for a merge: which rule has joined the two states, and with what result. */
 
+import { say } from '#say';
 import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type AtStep, type EventId, stateOf, type Telling } from '../../../core/sim/define.ts';
 import { areConcurrent, type Data, emptyData, type Update } from '../algorithm/data.ts';
@@ -21,13 +22,13 @@ export function ofMerge(at: AtStep<Merged>): Telling {
   // Without any count, the step's own words would speak of an empty set.
   if (content === contentOf(emptyData([])) && at.decided(mergedCounts))
     return {
-      text: `${who} merges the state of ${from} and has the count 0.`,
+      text: say`${who} merges the state of ${from} and has the count 0.`,
       title: `${who} merges to 0`,
       despite: [mergedCounts],
       focus: { chain: 1 },
     };
   if (!changed) return ofNoChange(at);
-  const plain = { text: `${who} merges the state of ${from} and <settled>now has ${content}</settled>.` };
+  const plain = { text: say`${who} merges the state of ${from} and <settled>now has ${content}</settled>.` };
   const process = at.world().processes.find(({ id }) => id === who);
   const merge = process && lastMerge(process);
   const data = process && stateOf(replica, process.snapshot)?.data;
@@ -58,15 +59,15 @@ function ofNoChange({ who, past, event, detail: { from, content } }: AtStep<Merg
   // As a turn, it would hide a merge of the same instant that does change the replica.
   if (first === undefined || first.id === event.id)
     return {
-      text: `${who} merges the state of ${from}, and nothing changes.`,
+      text: say`${who} merges the state of ${from}, and nothing changes.`,
       title: 'Nothing new',
       weight: 'detail',
       focus,
     };
   const text =
     first.at === event.at && first.detail.changed
-      ? `${who} merges the state of ${from} and now has ${content}. A duplicate arrives too. The second merge changes nothing.`
-      : `${who} merges a duplicate of the state of ${from}. The second merge changes nothing: it has ${content}.`;
+      ? say`${who} merges the state of ${from} and now has ${content}. A duplicate arrives too. The second merge changes nothing.`
+      : say`${who} merges a duplicate of the state of ${from}. The second merge changes nothing: it has ${content}.`;
   return { text, title: 'Merged twice', weight: 'key', focus };
 }
 
@@ -84,13 +85,13 @@ function ofCounts({ who, detail: { from }, own, arrived, data, past, decided }: 
     focus: { chain: 1, also: [...requestsOf(past, (one) => covers(data.seen, one)), earlier] },
   };
   if (departs) {
-    const text = `${who} adds ${theirs} to its own ${mine} and gets ${merged}. <fault>Counts that both states include are counted twice</fault>.`;
+    const text = say`${who} adds ${theirs} to its own ${mine} and gets ${merged}. <fault>Counts that both states include are counted twice</fault>.`;
     return { ...shared, text, title: `${who} counts twice`, weight: 'harm' };
   }
-  const settled = `The total is ${counterValue(data.counter)}`;
+  const settled = say`The total is ${counterValue(data.counter)}`;
   return {
     ...shared,
-    text: `${who} had ${mine} and <now>receives ${theirs}</now>. It now has the larger count for each replica: ${merged}. <settled>${settled}</settled>.`,
+    text: say`${who} had ${mine} and <now>receives ${theirs}</now>. It now has the larger count for each replica: ${merged}. <settled>${settled}</settled>.`,
     title: `${who} merges to ${counterValue(data.counter)}`,
   };
 }
@@ -102,13 +103,13 @@ function ofRegisters({ who, own, arrived, data }: AtMerge): Telling | undefined 
       ({ key, time, origin }) => key === winner.key && (time !== winner.time || origin !== winner.origin),
     );
     if (loser === undefined) continue;
-    const fault = `discards ${loser.value === winner.value ? 'the other ' : ''}${loser.key}=${loser.value}`;
+    const fault = say`discards ${loser.value === winner.value ? 'the other ' : ''}${loser.key}=${loser.value}`;
     const why =
       winner.time > loser.time
-        ? `its Lamport time is higher (${winner.time} > ${loser.time})`
-        : 'the later replica wins a tie';
+        ? say`its Lamport time is higher (${winner.time} > ${loser.time})`
+        : say`the later replica wins a tie`;
     return {
-      text: `${who} merges and <settled>keeps ${winner.key}=${winner.value}</settled>, because ${why}. It <fault>${fault}</fault>.`,
+      text: say`${who} merges and <settled>keeps ${winner.key}=${winner.value}</settled>, because ${why}. It <fault>${fault}</fault>.`,
       rule: laterWins,
     };
   }
@@ -124,13 +125,12 @@ function ofRemoved(at: AtMerge): Telling | undefined {
   if (removed === undefined) return undefined;
   if (at.decided(comparesTags)?.departs && data.set.some((one) => isSame(one, removed))) {
     const fate = lacks(own, removed) ? 'is back' : 'stays';
-    const fault = `the removed item ${removed.element} ${fate}`;
-    const text = `${who} takes the union of both sets, so <fault>${fault}</fault>. A union cannot tell "removed" from "not added yet".`;
+    const text = say`${who} takes the union of both sets, so <fault>the removed item ${removed.element} ${fate}</fault>. A union cannot tell "removed" from "not added yet".`;
     return { text, title: `A removed item ${fate}`, weight: 'harm' };
   }
   if (!lacks(data, removed)) return undefined;
   const settled = 'it stays removed';
-  const text = `${who} merges to ${contentOf(data)}. One replica had seen the add of ${removed.element} (tag ${tagText(removed)}) and removed it, so <settled>${settled}</settled>.`;
+  const text = say`${who} merges to ${contentOf(data)}. One replica had seen the add of ${removed.element} (tag ${tagText(removed)}) and removed it, so <settled>${settled}</settled>.`;
   return { text, assumes: [itemStays], rule: comparisonOf(removed.number, false, at) };
 }
 
@@ -143,8 +143,7 @@ function ofAddWins(at: AtMerge, updates: readonly Update[]): Telling | undefined
       updates.some((other) => other.op === 'remove' && other.element === one.element && areConcurrent(one, other)),
   );
   if (add?.op !== 'add') return undefined;
-  const settled = 'the add wins';
-  const text = `${at.who} merges and keeps ${add.element}. Each add has its own tag. The remove had not seen the new tag ${tagText(add)}, so <settled>${settled}</settled>.`;
+  const text = say`${at.who} merges and keeps ${add.element}. Each add has its own tag. The remove had not seen the new tag ${tagText(add)}, so <settled>the add wins</settled>.`;
   return { text, title: 'The add wins', rule: comparisonOf(add.number, true, at) };
 }
 

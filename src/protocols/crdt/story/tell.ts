@@ -1,5 +1,6 @@
 /** The sentence of the moment: what a replica does with an update, and what follows. */
-import { joined, listOf } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { joined, listOf, separated } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -48,10 +49,10 @@ export const tell = narration<typeof messages, typeof steps>({
 function ofUpdate({ who, detail: { update }, world }: AtStep<Carried>): Telling | undefined {
   const state = stateIn(replica, world(), who);
   if (state === undefined) return undefined;
-  const now = `applies the update (${changeText(update)}) at once`;
+  const now = say`applies the update (${changeText(update)}) at once`;
   const isCount = update.op === 'increment' || update.op === 'decrement';
   return {
-    text: `${who} <now>${now}</now> and has ${contentOf(state.data)}. Then it sends ${isByState(state) ? 'its whole state' : 'only the operation'}.`,
+    text: say`${who} <now>${now}</now> and has ${contentOf(state.data)}. Then it sends ${isByState(state) ? 'its whole state' : 'only the operation'}.`,
     title: isCount ? `${who} counts ${counterValue(state.data.counter)}` : `${who}: ${changeText(update)}`,
     focus: { chain: 1 },
   };
@@ -67,12 +68,12 @@ function ofReply({
   const operation = payloadAt('Request', past, past.cause(past.cause(event.id)))?.operation;
   if (operation === undefined) return undefined;
   if (!ok) {
-    const why = operation.args?.text === undefined ? 'it found no such item' : 'the text is full';
-    return { text: `${from} has turned down “${requestText(operation)}”: ${why}.`, title: `${from} refuses` };
+    const why = operation.args?.text === undefined ? say`it found no such item` : say`the text is full`;
+    return { text: say`${from} has turned down “${requestText(operation)}”: ${why}.`, title: `${from} refuses` };
   }
   if (value === undefined) return undefined;
   return {
-    text: `${who} reads ${operation.key} and gets ${value === null ? 'nothing' : `“${value}”`}. A replica answers from the updates that it has applied.`,
+    text: say`${who} reads ${operation.key} and gets ${value === null ? 'nothing' : `“${value}”`}. A replica answers from the updates that it has applied.`,
     title: `${who} reads ${operation.key}`,
     weight: 'detail',
   };
@@ -85,12 +86,12 @@ function ofEarly(
 ): Telling {
   const recent = recentUpdates(past);
   const fault = listOf(missing.map((tag) => `“${changeOf(tag, recent)}”`));
-  const now = isHeld ? `holds ${quoted(update)} back` : `applies ${quoted(update)} too early`;
+  const now = isHeld ? say`holds ${quoted(update)} back` : say`applies ${quoted(update)} too early`;
   const isMissing = (one: Tag): boolean => missing.some((tag) => isSame(one, tag));
   // The picture shows the last comparison, which may be that of a later operation in the queue.
   const isLast = decided(mayApply)?.facts.needs.join() === Object.values(update.needs).join();
   return {
-    text: `${who} <now>${now}</now>: it depends on <fault>${fault}</fault>, which must be applied first.`,
+    text: say`${who} <now>${now}</now>: it depends on <fault>${fault}</fault>, which must be applied first.`,
     title: isHeld ? `${who} holds ${tagText(update)} back` : 'Applied too early',
     weight: isHeld ? 'key' : 'harm',
     rule: isLast ? mayApply : undefined,
@@ -121,9 +122,9 @@ function ofApplied(at: AtStep<Carried>): Telling | undefined {
   );
   if (remove?.op === 'remove') {
     const isRemove = (one: Tag): boolean => isSame(one, remove);
-    const fault = `${who} holds the removed item ${remove.element}`;
+    const fault = say`${who} holds the removed item ${remove.element}`;
     return {
-      text: `${quoted(remove)} overtook ${quoted(update)} and was applied first. Now <now>the add arrives</now>, so <fault>${fault}</fault>.`,
+      text: say`${quoted(remove)} overtook ${quoted(update)} and was applied first. Now <now>the add arrives</now>, so <fault>${fault}</fault>.`,
       title: 'The add comes last',
       despite: [mayApply],
       weight: 'harm',
@@ -135,11 +136,12 @@ function ofApplied(at: AtStep<Carried>): Telling | undefined {
     .map(({ detail }) => detail.update);
   const others = requestsOf(past, (one) => hasApplied(state, one) && applied.some((own) => areConcurrent(one, own)));
   const changes = applied.map(
-    (one) => (tagText(one) === tagText(update) ? `<now>${quoted(one)}</now>` : quoted(one)) + placeOf(one, data),
+    (one) =>
+      say`${tagText(one) === tagText(update) ? say`<now>${quoted(one)}</now>` : quoted(one)}${placeOf(one, data)}`,
   );
-  const settled = mayApplyMore(at, state) ? undefined : `now has ${contentOf(data)}`;
+  const settled = mayApplyMore(at, state) ? undefined : say`now has ${contentOf(data)}`;
   return {
-    text: joined([`${who} applies ${inOrder(changes)}.`, settled && `It <settled>${settled}</settled>.`]),
+    text: joined([say`${who} applies ${inOrder(changes)}.`, settled && say`It <settled>${settled}</settled>.`]),
     title: `${who} applies ${tagText(update)}`,
     despite: [mayApply],
     weight: others.length > 0 ? 'key' : 'turn',
@@ -147,10 +149,10 @@ function ofApplied(at: AtStep<Carried>): Telling | undefined {
   };
 }
 
-function placeOf(update: Update, { text }: Data): string {
+function placeOf(update: Update, { text }: Data): Words {
   const after = update.op === 'insert' ? update.after : null;
   const left = text.find(({ origin, time }) => origin === after?.origin && time === after.time);
-  return left?.deleted ? ` after the deleted "${left.char}", which stays as a tombstone` : '';
+  return left?.deleted ? say` after the deleted "${left.char}", which stays as a tombstone` : '';
 }
 
 /** A step applies operations in the order of their timestamps, and `state` is the result of them all. */
@@ -164,9 +166,9 @@ function mayApplyMore({ who, past, event, detail: { update } }: AtStep<Carried>,
   );
 }
 
-function inOrder(changes: readonly string[]): string {
-  if (changes.length > MAX_LISTED) return `${changes.length} operations, ending with ${changes.at(-1)}`;
-  return [...changes.slice(0, -1), `${changes.length > 1 ? 'and then ' : ''}${changes.at(-1)}`].join(', ');
+function inOrder(changes: readonly Words[]): Words {
+  if (changes.length > MAX_LISTED) return say`${changes.length} operations, ending with ${changes.at(-1)}`;
+  return separated([...changes.slice(0, -1), say`${changes.length > 1 ? 'and then ' : ''}${changes.at(-1)}`], ', ');
 }
 
 function operationsWith(matches: (update: Update) => boolean): MessageQuery {

@@ -1,5 +1,6 @@
 /** Replicas work alone, and each sync brings what one of them lacks. */
 
+import { say } from '#say';
 import { independentReplicas, statesIn, type Tolerance, type World } from '../../../core/sim/define.ts';
 import { type CatchingUp, ofReplicaFault } from '../../common/replica-tolerance.ts';
 import { replica } from '../algorithm/replica.ts';
@@ -18,7 +19,7 @@ const CATCHING_UP: CatchingUp = {
     Sync: 'A sync only asks for missing updates, so it can come late or twice.',
   },
   afterLoss: 'Replicas regularly tell each other which updates they have, and are then sent the missing ones.',
-  afterWipe: (process) => `Another replica still has the updates, and a sync brings them back to ${process}.`,
+  afterWipe: (process) => say`Another replica still has the updates, and a sync brings them back to ${process}.`,
 };
 
 export const tolerance: Tolerance = {

@@ -1,5 +1,6 @@
 /** How a run ended for the clients that looked names up. */
 
+import { say } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, Risk, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
@@ -14,26 +15,26 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
   const answers = stepsIn('answer', trace);
   if (hasLostZone(run)) {
     const denials = deniedNames(run);
-    const loss = `${AUTHORITY} lost its disk, and with it the records of its zone.`;
+    const loss = say`${AUTHORITY} lost its disk, and with it the records of its zone.`;
     return {
       result: 'allowed',
-      text: joined([loss, denials > 0 && `Since then, ${count(denials, 'answer')} said “no such name”.`]),
+      text: joined([loss, denials > 0 && say`Since then, ${count(denials, 'answer')} said “no such name”.`]),
     };
   }
   const old = oldAnswers(run);
   if (old.length > 0) {
-    const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
+    const fault = say`${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
     const risk = run.matches.some(({ situation }) => situation === 'stale-beyond-ttl') ? riskIn(run) : undefined;
     const why =
       verdicts.every(({ holds }) => holds !== false) && old.some(({ detail }) => detail.cached)
-        ? ' A cache may keep an answer until its own clock says that the time to live is over.'
+        ? say` A cache may keep an answer until its own clock says that the time to live is over.`
         : '';
     return {
       result: 'allowed',
-      text: risk ? `<fault>${fault}</fault>. ${risk.text}` : `<fault>${fault}</fault>.${why}`,
+      text: risk ? say`<fault>${fault}</fault>. ${risk.text}` : say`<fault>${fault}</fault>.${why}`,
       risk,
       assumes: [replyCounts, answerIsValid, addressExpires],
-      plain: `${fault}.`,
+      plain: say`${fault}.`,
     };
   }
   if (lookups.length === 0) return { result: 'open', text: 'Nobody has looked up a name.' };
@@ -41,7 +42,7 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
   return {
     result: 'fine',
     safe: answers.length > 0 ? 'No answer was out of date.' : '',
-    text: `<settled>Every answer was up to date when it was sent</settled>. ${cached} of ${count(answers.length, 'answer')} came from the cache.`,
+    text: say`<settled>Every answer was up to date when it was sent</settled>. ${cached} of ${count(answers.length, 'answer')} came from the cache.`,
     risk: riskIn(run),
   };
 }
@@ -55,7 +56,7 @@ function riskIn({ scenario, trace }: RunSoFar): Risk | undefined {
     const hasLateHit = stepsIn('answer', trace, { process }).some(
       ({ at, detail }) => detail.cached && at > Math.max(fault.at, changes.get(detail.name) ?? Infinity),
     );
-    const text = `The clock of ${process} runs slow, so it can give an old answer after the time to live is over.`;
+    const text = say`The clock of ${process} runs slow, so it can give an old answer after the time to live is over.`;
     if (hasLateHit) return { text, damage: 'stale-beyond-ttl' };
   }
   return undefined;

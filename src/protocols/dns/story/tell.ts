@@ -1,5 +1,6 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
 
+import { say, type Words } from '#say';
 import { joined, secondsText } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -32,7 +33,7 @@ type AtAnswer = AtStep<RecordDetail & { readonly client: ProcessId }>;
 export const tell = narration<typeof messages, typeof steps>({
   arrivals: {
     Referral: ({ who, from, payload: { name, server } }) => ({
-      text: `${from} does not know ${fullName(name)}, but knows who is responsible. It <now>refers ${who} to ${server}</now>.`,
+      text: say`${from} does not know ${fullName(name)}, but knows who is responsible. It <now>refers ${who} to ${server}</now>.`,
       title: `Ask ${server}`,
       despite: [replyCounts],
       focus: { chain: WHOLE_WALK },
@@ -46,16 +47,16 @@ export const tell = narration<typeof messages, typeof steps>({
       return value === recordOf(at.world(), name) ? ofCacheHit(at) : ofOldAnswer(at);
     },
     change: ({ detail: { name, value } }) => ({
-      text: `The address of ${fullName(name)} <now>changes to ${value ?? 'none'}</now>. Nobody tells the caches.`,
+      text: say`The address of ${fullName(name)} <now>changes to ${value ?? 'none'}</now>. Nobody tells the caches.`,
       title: `${name} changes`,
       focus: { chain: 1, effects: false },
     }),
     fail: ({ who, detail: { name, server } }) => ({
-      text: `<fault>No answer from ${server} comes in time</fault>, and the cache has no valid entry. ${who} cannot look up ${fullName(name)}.`,
+      text: say`<fault>No answer from ${server} comes in time</fault>, and the cache has no valid entry. ${who} cannot look up ${fullName(name)}.`,
       title: 'The lookup fails',
       despite: [triesAgain],
       assumes: [replyCounts, answerIsValid, referralIsValid],
-      plain: `${who} gives up on ${server}, so it cannot look up ${fullName(name)}.`,
+      plain: say`${who} gives up on ${server}, so it cannot look up ${fullName(name)}.`,
       weight: 'harm',
       rule: triesAgain,
       focus: { also: [{ type: 'Query', from: who, to: server }], fault: { type: 'Result' } },
@@ -66,19 +67,19 @@ export const tell = narration<typeof messages, typeof steps>({
 
 function ofStore({ who, event, past, detail }: AtStep<RecordDetail & { readonly ttl: number }>): Telling {
   const { name, value, ttl } = detail;
-  const settled = `${fullName(name)} ${value === null ? 'does not exist' : `is ${value}`}`;
+  const settled = say`${fullName(name)} ${value === null ? 'does not exist' : say`is ${value}`}`;
   const before = stepsIn('store', past, { process: who, latest: 2 }).at(-2);
-  let how = `${who} has no valid answer, so it asks ${AUTHORITY}`;
-  if (before === undefined) how = `${who} follows the referrals down to ${AUTHORITY}`;
+  let how: Words = say`${who} has no valid answer, so it asks ${AUTHORITY}`;
+  if (before === undefined) how = say`${who} follows the referrals down to ${AUTHORITY}`;
   else if (hasLostCache(who, past))
-    how = `${who} lost its cache in a crash, so it ${beganAtRoot(past, event.id) ? `starts again at ${ROOT}` : `asks ${AUTHORITY}`}`;
+    how = say`${who} lost its cache in a crash, so it ${beganAtRoot(past, event.id) ? say`starts again at ${ROOT}` : say`asks ${AUTHORITY}`}`;
   else if (before.detail.name === name)
-    how = `The cached answer has expired${event.at < before.at + before.detail.ttl ? ' early' : ''}, so ${who} asks ${AUTHORITY}`;
+    how = say`The cached answer has expired${event.at < before.at + before.detail.ttl ? ' early' : ''}, so ${who} asks ${AUTHORITY}`;
   return {
-    text: `${how}: <settled>${settled}</settled>. It may cache that for ${secondsText(ttl)}${before ? '' : ', the time to live (TTL)'}.`,
+    text: say`${how}: <settled>${settled}</settled>. It may cache that for ${secondsText(ttl)}${before ? '' : say`, the time to live (TTL)`}.`,
     title: `${name} is ${value ?? 'unknown'}`,
     assumes: [answerIsValid],
-    plain: `${who} accepts an answer of ${AUTHORITY}, and caches it: ${settled}.`,
+    plain: say`${who} accepts an answer of ${AUTHORITY}, and caches it: ${settled}.`,
     weight: before === undefined || hasLostCache(who, past) ? 'key' : 'turn',
     focus: { chain: WHOLE_WALK, settled: { type: ['Answer', 'Result'] } },
   };
@@ -107,7 +108,7 @@ function ofFinalLoss({ event, world, past, departed }: Occasion): Telling | unde
   if (comingMessages(world()).some((copy) => copy.send === send) || hasArrived(past, send)) return undefined;
   const { from, to } = endsOf(past, send);
   return {
-    text: `<fault>The query to ${to} is lost</fault>, and ${from} does not repeat it. So the lookup of ${fullName(query.name)} is stuck.`,
+    text: say`<fault>The query to ${to} is lost</fault>, and ${from} does not repeat it. So the lookup of ${fullName(query.name)} is stuck.`,
     title: 'The lookup is stuck',
     weight: 'harm',
   };
@@ -119,23 +120,23 @@ function ofRepeatedQuery(at: AtEvent<'send'>): Telling | undefined {
   if (type !== 'Query' || !isCausedByTimer(past, id, 'retry')) return undefined;
   return {
     text: joined([
-      `${who} has no answer from ${to} yet, so it asks again.`,
+      say`${who} has no answer from ${to} yet, so it asks again.`,
       tellHeldUp(world(), who, [to], timedWait(at)),
     ]),
     title: `${who} asks again`,
     despite: [triesAgain],
     assumes: [replyCounts],
-    plain: `${who} has accepted no answer from ${to}, so it asks again.`,
+    plain: say`${who} has accepted no answer from ${to}, so it asks again.`,
     focus: { chain: 0 },
   };
 }
 
 function ofOldAnswer({ who, event, world, past, decided, detail: { client, name, value } }: AtAnswer): Telling {
   const record = recordOf(world(), name);
-  const fault = `<fault>sends ${client} an old answer: ${value ?? 'no such name'}</fault>`;
+  const fault = say`<fault>sends ${client} an old answer: ${value ?? 'no such name'}</fault>`;
   const where = (payload: { readonly name: string }) => payload.name === name;
-  const truth = `<settled>${AUTHORITY} now says ${record ?? 'no such name'}</settled>`;
-  const harm = (title: string, text: string, news: MessageQuery = { type: 'Update', where }): Telling => ({
+  const truth = say`<settled>${AUTHORITY} now says ${record ?? 'no such name'}</settled>`;
+  const harm = (title: string, text: Words, news: MessageQuery = { type: 'Update', where }): Telling => ({
     text,
     title,
     weight: 'harm',
@@ -145,34 +146,37 @@ function ofOldAnswer({ who, event, world, past, decided, detail: { client, name,
   });
   const stored = lastStep('store', past, ({ process, detail }) => process === who && where(detail));
   if (stored && event.at > stored.at + stored.detail.ttl) {
-    const cause = decided(answerIsValid)?.departs === false ? 'counts it on a slow clock' : 'ignores that';
-    return harm('Kept beyond the TTL', `${truth}. The time to live (TTL) is over, but ${who} ${cause}. It ${fault}.`);
+    const cause = decided(answerIsValid)?.departs === false ? say`counts it on a slow clock` : 'ignores that';
+    return harm(
+      'Kept beyond the TTL',
+      say`${truth}. The time to live (TTL) is over, but ${who} ${cause}. It ${fault}.`,
+    );
   }
   const other = lastStep('answer', past, ({ process, detail }) => process !== who && where(detail));
   if (other?.detail.value !== record)
     return harm(
       'An old answer',
-      `${truth}, but nobody tells the caches. Within the time to live (TTL), ${who} ${fault}.`,
+      say`${truth}, but nobody tells the caches. Within the time to live (TTL), ${who} ${fault}.`,
     );
-  const settled = `${other.process} has sent ${other.detail.client} the new ${record ?? 'answer'}`;
-  const text = `Each cache expires at its own time. <settled>${settled}</settled>, but ${who} still ${fault}.`;
+  const settled = say`${other.process} has sent ${other.detail.client} the new ${record ?? 'answer'}`;
+  const text = say`Each cache expires at its own time. <settled>${settled}</settled>, but ${who} still ${fault}.`;
   return harm('Two different answers', text, { type: 'Result', to: other.detail.client, where });
 }
 
 function ofCacheHit({ who, world, detail: { client, value } }: AtAnswer): Telling {
-  const settled = `${value === null ? `sends ${client} “no such name”` : `answers ${client}`} from its cache`;
+  const settled = say`${value === null ? say`sends ${client} “no such name”` : say`answers ${client}`} from its cache`;
   const hit = {
     rule: answerIsValid,
-    plain: `${who} ${settled}.`,
+    plain: say`${who} ${settled}.`,
     focus: { chain: 1, key: 'Result', settled: { type: 'Result' } },
   };
   if (withStatus(world(), 'crashed', [AUTHORITY]).length === 0)
     return {
       ...hit,
-      text: `${who} <settled>${settled}</settled> and asks nobody: the entry has not expired yet.`,
+      text: say`${who} <settled>${settled}</settled> and asks nobody: the entry has not expired yet.`,
       title: 'From the cache',
     };
-  const text = `<fault>${AUTHORITY} is down</fault>, but ${who} <settled>${settled}</settled>. The cache hides the outage until its entry expires.`;
+  const text = say`<fault>${AUTHORITY} is down</fault>, but ${who} <settled>${settled}</settled>. The cache hides the outage until its entry expires.`;
   return {
     ...hit,
     text,

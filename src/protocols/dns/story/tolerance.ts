@@ -1,5 +1,6 @@
 /** Caches spare the name servers, and a query is answered only once. */
 
+import { say, type Words } from '#say';
 import {
   durationsOnly,
   eventsOfKind,
@@ -24,7 +25,7 @@ export const tolerance: Tolerance = {
       fault.ppm > 0 &&
       isResolver(fault.process) &&
       keepsTime(world) &&
-      `A fast clock only makes ${fault.process} drop its cache entries and repeat its queries sooner.`),
+      say`A fast clock only makes ${fault.process} drop its cache entries and repeat its queries sooner.`),
   ofFault(fault, { scenario, trace, hit: [send] }) {
     if (fault.kind === 'duplicate')
       return (
@@ -44,11 +45,11 @@ function keepsTime(world: World): boolean {
   );
 }
 
-function ofNameServer(fault: Fault, server: string, trace: Trace): string | undefined {
+function ofNameServer(fault: Fault, server: string, trace: Trace): Words | undefined {
   if (fault.kind === 'wipe')
     return server === AUTHORITY
       ? undefined
-      : `${server} stores no addresses, and in this model its referral survives the loss of a disk.`;
+      : say`${server} stores no addresses, and in this model its referral survives the loss of a disk.`;
   const until = endOf(fault) ?? Infinity;
   const answers = stepsIn('answer', trace).filter(({ at }) => at > fault.at && at < until);
   const isAsked = eventsOfKind(trace, 'send').some((id) => {
@@ -57,8 +58,8 @@ function ofNameServer(fault: Fault, server: string, trace: Trace): string | unde
   });
   if (answers.length === 0 || isAsked) return undefined;
   if (answers.every(({ detail }) => detail.cached))
-    return `Every lookup in that time is answered from a cache, so nobody asks ${server}.`;
+    return say`Every lookup in that time is answered from a cache, so nobody asks ${server}.`;
   return server === AUTHORITY
     ? undefined
-    : `A resolver caches referrals too, so it goes on without asking ${server} again.`;
+    : say`A resolver caches referrals too, so it goes on without asking ${server} again.`;
 }

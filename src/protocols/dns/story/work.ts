@@ -1,5 +1,6 @@
 /** Lookups and changes should be answered. "No such name" is an answer. */
 
+import { say, type Words } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -42,7 +43,7 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
 }
 
 /** Failed and unanswered lookups have different causes. The lab adds that of the unanswered ones. */
-function tellMixed({ planned, done, refused }: Tally, noun: string, trace: Trace): string | undefined {
+function tellMixed({ planned, done, refused }: Tally, noun: string, trace: Trace): Words | undefined {
   const unanswered = planned - done - refused;
   if (refused === 0 || unanswered === 0) return undefined;
   const failures = stepsIn('fail', trace);
@@ -50,12 +51,12 @@ function tellMixed({ planned, done, refused }: Tally, noun: string, trace: Trace
   const wasDown = failures.every(({ id }) => isDownAtEnd(trace.prefix(id), server));
   const why =
     other === undefined && wasDown
-      ? `because ${server} was down`
-      : `for lack of an answer from ${other ? 'a name server' : server}`;
-  return `${refused} of ${planned} ${noun}s failed ${why}, and ${unanswered} more got no answer.`;
+      ? say`because ${server} was down`
+      : say`for lack of an answer from ${other ? say`a name server` : server}`;
+  return say`${refused} of ${planned} ${noun}s failed ${why}, and ${unanswered} more got no answer.`;
 }
 
-function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | undefined {
+function whyFailed({ process = '', until = 0 }: Job, trace: Trace): Words | undefined {
   const [result] = receivedSince(trace.prefix(trace.countAt(until)), process, 'Result', until);
   const [failure] = result
     ? stepsIn('fail', trace, { process: result.from, events: trace.cause(result.id), latest: 1 })
@@ -72,10 +73,10 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
     lastReceived(type, past, ({ to, payload }) => to === failure.process && payload.id === query?.payload.id),
   );
   const isCutOff = eventsOfKind(past, 'lost').some((id) => past.cause(id) === query?.send && past.word(id) === 'cut');
-  let why = isCutOff ? 'from which it was cut off' : 'from which no answer came in time';
+  let why: Words = isCutOff ? say`from which it was cut off` : say`from which no answer came in time`;
   if (isDownAtEnd(past, server)) why = 'which was down';
-  if (isIgnored) why = 'whose reply it had ignored';
-  return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${why}.`;
+  if (isIgnored) why = say`whose reply it had ignored`;
+  return say`At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${why}.`;
 }
 
 export function measures(_: World, run: RunSoFar): readonly RunResult[] {
@@ -93,8 +94,8 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const { op, key } = client.current;
   const server = op === 'read' ? (client.current?.via ?? client.memory.resolver) : AUTHORITY;
   const behind = inReach(world, who, [server]).length > 0 ? waitOfResolver(server, world, key) : undefined;
-  const text = `${who} waits for ${server}.`;
-  return behind ? { ...behind, text: `${text} ${behind.text}`, via: server } : { text, needs: [server] };
+  const text = say`${who} waits for ${server}.`;
+  return behind ? { ...behind, text: say`${text} ${behind.text}`, via: server } : { text, needs: [server] };
 }
 
 function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | undefined {
@@ -102,7 +103,7 @@ function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | u
   const [name, search] = Object.entries(searches).find(([one]) => wanted === undefined || one === wanted) ?? [];
   return (
     search && {
-      text: `${who} has asked ${search.server} about ${name}, and has no answer.`,
+      text: say`${who} has asked ${search.server} about ${name}, and has no answer.`,
       assumes: [replyCounts],
       needs: [search.server],
     }

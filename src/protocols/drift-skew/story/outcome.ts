@@ -1,4 +1,5 @@
 /** How far the clocks are apart at the end, and whether a reading was further off than allowed for. */
+import { say, type Words } from '#say';
 import { joined, lengthText } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -28,11 +29,11 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
   const miss = breach ?? reads.findLast((step) => misses(step.detail, step.at));
   if (miss !== undefined) {
     const { wall, earliest } = miss.detail;
-    const plain = `${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}.`;
+    const plain = say`${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}.`;
     return {
       result: 'allowed',
       title: 'A wrong reading',
-      text: `${plain} A process cannot see its own clock’s error.`,
+      text: say`${plain} A process cannot see its own clock’s error.`,
       ...tellLastingMiss(miss.process, world, scenario, breach !== undefined),
       assumes: [errorOf],
       plain,
@@ -56,18 +57,18 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
       ...end,
       title: 'The clocks agree',
       text: joined([
-        down && `${down} is down, but its clock runs on.`,
+        down && say`${down} is down, but its clock runs on.`,
         'The clocks agree, and every reading was within the error that its server allowed for.',
       ]),
     };
   const cause =
     fast.clock.drift > 0 && slow.clock.drift < 0
-      ? `The clock of ${fast.id} runs fast, and that of ${slow.id} runs slow: that is drift.`
-      : `The clock of ${fast.id} is ahead of that of ${slow.id}.`;
+      ? say`The clock of ${fast.id} runs fast, and that of ${slow.id} runs slow: that is drift.`
+      : say`The clock of ${fast.id} is ahead of that of ${slow.id}.`;
   return {
     ...end,
     title: `${amount(gap)} apart`,
-    text: `${cause} After ${lengthText(at)} they are ${amount(gap)} apart: that is skew.`,
+    text: say`${cause} After ${lengthText(at)} they are ${amount(gap)} apart: that is skew.`,
   };
 }
 
@@ -86,11 +87,12 @@ function tellLastingMiss(
   if (Math.abs(error) <= half) return undefined;
   const wasSet = faults.some((one) => one.kind === 'skew' && one.process === process && one.at <= world.at);
   if (wasSet && breaksClaim) return undefined;
-  const cause = wasSet ? `Somebody has set the clock of ${process}, and it is` : `The clock of ${process} has drifted`;
+  const cause = wasSet
+    ? say`Somebody has set the clock of ${process}, and it is`
+    : say`The clock of ${process} has drifted`;
   const isFixed = !wasSet && state.options.bound > 0 && half === uncertainty(state, state.setAt);
-  const fault = `at most ±${amount(half)}`;
   return {
-    text: `${cause} ${offText(error)}. ${process} ${isFixed ? 'ignores drift' : 'cannot see that'}, and still assumes an error of <fault>${fault}</fault>.`,
+    text: say`${cause} ${offText(error)}. ${process} ${isFixed ? 'ignores drift' : 'cannot see that'}, and still assumes an error of <fault>at most ±${amount(half)}</fault>.`,
   };
 }
 
@@ -104,7 +106,7 @@ function riskIn(world: World, { scenario, trace }: RunSoFar): Risk | undefined {
   const [excess] = faults.flatMap((fault) => (fault.at < world.at && canRead(fault) && tellExcess(fault, world)) || []);
   return excess === undefined
     ? undefined
-    : { text: `${excess}, so a reading can be further off than it allows for.`, damage: surelyWrong.id };
+    : { text: say`${excess}, so a reading can be further off than it allows for.`, damage: surelyWrong.id };
 }
 
 export function optionsIn(world: World): { readonly bound: number; readonly accuracy: number } {
@@ -112,11 +114,11 @@ export function optionsIn(world: World): { readonly bound: number; readonly accu
 }
 
 /** How a fault breaks what a server assumes of its clock. */
-export function tellExcess(fault: Fault, world: World): string | undefined {
+export function tellExcess(fault: Fault, world: World): Words | undefined {
   const { bound, accuracy } = optionsIn(world);
   if (fault.kind === 'drift' && Math.abs(fault.ppm) > bound)
-    return `${fault.process} assumes a drift of at most ${bound} ppm, but has ${Math.abs(fault.ppm)} ppm`;
+    return say`${fault.process} assumes a drift of at most ${bound} ppm, but has ${Math.abs(fault.ppm)} ppm`;
   return fault.kind === 'skew' && fault.by !== 0 && (fault.at > 0 || Math.abs(fault.by) > accuracy)
-    ? `${fault.process} does not know that its clock was moved by ${lengthText(Math.abs(fault.by))}`
+    ? say`${fault.process} does not know that its clock was moved by ${lengthText(Math.abs(fault.by))}`
     : undefined;
 }

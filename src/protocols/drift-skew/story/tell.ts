@@ -1,5 +1,6 @@
 /** Tells how far a clock is off, and whether its process allows for that. */
 
+import { say } from '#say';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import type { messages, Reading, steps } from '../algorithm/messages.ts';
@@ -19,18 +20,18 @@ export const tell = narration<typeof messages, typeof steps>({ steps: { read: of
 function ofReading({ who: process, event, detail: reading }: AtStep<Reading>): Telling | undefined {
   const error = reading.wall - event.at;
   if (Math.abs(error) < RIGHT && !misses(reading, event.at)) return undefined;
-  const reads = `${process} reads its clock, which is ${offText(error)}.`;
+  const reads = say`${process} reads its clock, which is ${offText(error)}.`;
   const half = amount(reading.wall - reading.earliest);
   if (misses(reading, event.at))
     return {
       title: `${process} is too far off`,
-      text: `${reads} It allows for <fault>only ±${half}</fault>, and cannot notice its mistake.`,
+      text: say`${reads} It allows for <fault>only ±${half}</fault>, and cannot notice its mistake.`,
       weight: 'harm',
       despite: [errorOf],
     };
   return {
     title: `${process} is ${error < 0 ? 'behind' : 'ahead'}`,
-    text: `${reads} It cannot know that, so it allows for an error of ±${half}.`,
+    text: say`${reads} It cannot know that, so it allows for an error of ±${half}.`,
     weight: Math.abs(error) < VISIBLE ? 'detail' : 'turn',
     despite: [errorOf],
   };

@@ -1,5 +1,6 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
+import { say } from '#say';
 import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { valuesText } from '../algorithm/messages.ts';
@@ -8,8 +9,8 @@ import { nextDot, replaces } from '../algorithm/schemes.ts';
 import { replicationOf, survivingStates, survivorsAgree } from './work.ts';
 
 const HARMS = [
-  ['no-lost-update', 'A write was lost', 'a replica discarded a value that the next writer had not seen'],
-  ['no-false-conflict', 'A false conflict arose', 'a replica kept a value that a client had seen and replaced'],
+  ['no-lost-update', 'write was lost', say`a replica discarded a value that the next writer had not seen`],
+  ['no-false-conflict', 'false conflict arose', say`a replica kept a value that a client had seen and replaced`],
 ] as const;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
@@ -17,9 +18,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   for (const [id, fault, cause] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
       return {
-        text: `<fault>${fault}</fault>: ${cause}.`,
+        text: say`<fault>A ${fault}</fault>: ${cause}.`,
         assumes: [replaces, nextDot],
-        plain: `${fault.replace(/^A/, 'At least one')}.`,
+        plain: say`At least one ${fault}.`,
         result: 'allowed',
       };
   const damage = wipeHarm(world, replicationOf(run));
@@ -35,10 +36,10 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const siblings = heldAt(first, key).versions;
   const kept =
     siblings.length > 1
-      ? `${valuesText(siblings)} for ${key}, until a client reads and merges them`
-      : `${key}=${valuesText(siblings)}, with no conflict left`;
+      ? say`${valuesText(siblings)} for ${key}, until a client reads and merges them`
+      : say`${key}=${valuesText(siblings)}, with no conflict left`;
   return {
-    text: `<settled>No write was lost</settled>. ${survivorsDo(world, 'keeps', 'keep')} ${kept}.`,
+    text: say`<settled>No write was lost</settled>. ${survivorsDo(world, 'keeps', 'keep')} ${kept}.`,
     result: 'fine',
     safe,
     risk: riskIn(run),
@@ -46,6 +47,6 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 }
 
 function riskIn(run: EndedRun): Risk | undefined {
-  const risk = reuseRisk(run, replicationOf, 'a write');
+  const risk = reuseRisk(run, replicationOf, say`a write`);
   return risk && { ...risk, damage: 'no-lost-update' };
 }

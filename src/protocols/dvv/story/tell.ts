@@ -1,4 +1,5 @@
 /** The sentence of the moment: which values a write replaces, and which stay as its siblings. */
+import { say, type Words } from '#say';
 import {
   type AtStep,
   type FoundMessage,
@@ -31,10 +32,10 @@ import { tellClient } from './work.ts';
 const MAX_DRAWN = 3;
 
 const CAUSES = [
-  [keepsDot, 'without a dot the new vector covers the old one'],
-  [vectorPerValue, 'one vector cannot tell which values were seen'],
-  [countsByReplica, 'the client’s counter is now higher'],
-  [usesContext, 'the write is stored as if nothing was seen'],
+  [keepsDot, say`without a dot the new vector covers the old one`],
+  [vectorPerValue, say`one vector cannot tell which values were seen`],
+  [countsByReplica, say`the client’s counter is now higher`],
+  [usesContext, say`the write is stored as if nothing was seen`],
 ] as const;
 
 type At = AtStep<StateDetail>;
@@ -48,11 +49,11 @@ export const tell = narration<typeof messages, typeof steps>({
 });
 
 function ofRead({ who, detail: { key, siblings } }: At): Telling {
-  const now = `returns ${valuesText(siblings, `${key}=`) || 'nothing'}`;
+  const now = say`returns ${valuesText(siblings, `${key}=`) || 'nothing'}`;
   return {
-    text: `${who} <now>${now}</now>, with a version vector that records which writes the reader has seen.`,
+    text: say`${who} <now>${now}</now>, with a version vector that records which writes the reader has seen.`,
     assumes: [nextDot],
-    plain: `${who} ${now}.`,
+    plain: say`${who} ${now}.`,
     title: `Read: ${valuesText(siblings) || 'nothing'}`,
     focus: { chain: 1, key: 'Answer' },
   };
@@ -67,16 +68,17 @@ function ofMerge(at: At): Telling {
     has(siblings, id) && basis[stamps]?.some((one) => has(siblings, one)) === true;
   if (!isNew || lastStep('basis', past, hadSeenSibling))
     return {
-      text: `${who} syncs with another replica and has ${valuesText(siblings) || 'nothing'} for ${key}.`,
+      text: say`${who} syncs with another replica and has ${valuesText(siblings) || 'nothing'} for ${key}.`,
       title: `${who} syncs`,
       despite: [replaces],
       weight: 'detail',
       focus: { chain: 1 },
     };
-  const settled = `keeps ${valuesText(siblings, `${key}=`)} as siblings`;
-  const cause = wereParted(at) ? 'Both sides of a partition accepted a write' : 'No writer had seen another’s value';
+  const cause = wereParted(at)
+    ? say`Both sides of a partition accepted a write`
+    : say`No writer had seen another’s value`;
   return {
-    text: `${cause}. ${who} syncs, finds <now>concurrent writes</now>, and <settled>${settled}</settled>, for a client to merge.`,
+    text: say`${cause}. ${who} syncs, finds <now>concurrent writes</now>, and <settled>keeps ${valuesText(siblings, `${key}=`)} as siblings</settled>, for a client to merge.`,
     title: 'Concurrent writes meet',
     assumes: [replaces],
     weight: 'key',
@@ -117,9 +119,9 @@ function ofWrite(at: At): Telling | undefined {
   const lost = named(gone.filter((one) => !wasSeen(one)));
   const stale = named(kept.filter(wasSeen));
   if (lost !== '' || stale !== '') {
-    const fault = lost === '' ? `keeps ${stale}: a false conflict` : `discards ${lost}: a lost write`;
-    const cause = lost === '' ? `had seen ${stale}` : `had not seen ${lost}`;
-    const text = `${client} ${cause} when it wrote ${value}. But ${whyWrong(at)}${who} <fault>${fault}</fault>.`;
+    const fault = lost === '' ? say`keeps ${stale}: a false conflict` : say`discards ${lost}: a lost write`;
+    const cause = lost === '' ? say`had seen ${stale}` : say`had not seen ${lost}`;
+    const text = say`${client} ${cause} when it wrote ${value}. But ${whyWrong(at)}${who} <fault>${fault}</fault>.`;
     return {
       ...shared,
       text,
@@ -129,37 +131,37 @@ function ofWrite(at: At): Telling | undefined {
   }
   if (gone.length === 0 && kept.length === 0) {
     const dot = siblings[0]?.dot;
-    const text = `<now>${client} writes ${value}</now>. ${who} stores it${dot ? ` as its write #${dot.count}. This id is called a dot` : ''}.`;
+    const text = say`<now>${client} writes ${value}</now>. ${who} stores it${dot ? say` as its write #${dot.count}. This id is called a dot` : ''}.`;
     return { text, title: `${value} is stored`, despite: [nextDot], focus: { chain: 1 } };
   }
-  const now = `${value} replaces ${named(gone)}`;
+  const now = say`${value} replaces ${named(gone)}`;
   if (kept.length === 0) {
-    const text = `${client} had seen ${named(gone)}, so its write <now>${now}</now>.`;
+    const text = say`${client} had seen ${named(gone)}, so its write <now>${now}</now>.`;
     return { ...shared, text, title: `Only ${value} is left` };
   }
-  const settled = `keeps ${named(siblings)} as concurrent siblings`;
+  const settled = say`keeps ${named(siblings)} as concurrent siblings`;
   const concurrent = { ...shared, assumes: [replaces] };
-  const unseen = [value, named(gone)].includes(named(kept)) ? `the other ${named(kept)}` : named(kept);
+  const unseen = [value, named(gone)].includes(named(kept)) ? say`the other ${named(kept)}` : named(kept);
   if (gone.length === 0) {
     const isAnswer = ({ to, payload }: FoundMessage<Get>) => to === client && answer.where(payload);
     const isMissed = lastSent('Answer', past, isAnswer)?.send !== lastReceived('Answer', past, isAnswer)?.send;
-    const text = `${isMissed ? 'A reply did not arrive. ' : ''}${client} writes ${value} without having seen ${unseen}. So ${who} <settled>${settled}</settled>.`;
+    const text = say`${isMissed ? say`A reply did not arrive. ` : ''}${client} writes ${value} without having seen ${unseen}. So ${who} <settled>${settled}</settled>.`;
     return { ...concurrent, text, title: `${value} joins ${named(kept)}`, weight: 'key' };
   }
   if (kept.length > MAX_DRAWN && stamps === 'dotted' && scenario.clients.length > scenario.processes.length)
     return ofManySiblings(at);
   return {
     ...concurrent,
-    text: `${client} had seen ${named(gone)}${dotOf(gone)}, but not ${unseen}${dotOf(kept)}. So <now>${now}</now>, and ${who} <settled>${settled}</settled>.`,
+    text: say`${client} had seen ${named(gone)}${dotOf(gone)}, but not ${unseen}${dotOf(kept)}. So <now>${now}</now>, and ${who} <settled>${settled}</settled>.`,
     title: now,
     weight: 'key',
   };
 }
 
 function ofManySiblings({ who, detail, scenario: { clients, processes } }: At): Telling {
-  const settled = `only ${processes.length} counters, one for each replica`;
+  const settled = say`only ${processes.length} counters, one for each replica`;
   return {
-    text: `There are ${clients.length} clients, and ${who} keeps ${detail.siblings.length} concurrent values. Yet the vector of each value has <settled>${settled}</settled>.`,
+    text: say`There are ${clients.length} clients, and ${who} keeps ${detail.siblings.length} concurrent values. Yet the vector of each value has <settled>${settled}</settled>.`,
     title: 'Vectors stay short',
     assumes: [replaces],
     weight: 'key',
@@ -173,10 +175,10 @@ function comparison({ detail, decided }: At, isReplaced: boolean): Telling['rule
 }
 
 /** Names the cause only if nothing else can be to blame. */
-function whyWrong({ scenario, decided, departed }: At): string {
+function whyWrong({ scenario, decided, departed }: At): Words {
   if (departed(replaces) || departed(nextDot)) return '';
   const [cause, other] = CAUSES.filter(([rule]) => decided(rule)?.departs);
-  return cause && other === undefined && !hasWipe(scenario.faults) ? `${cause[1]}, so ` : '';
+  return cause && other === undefined && !hasWipe(scenario.faults) ? say`${cause[1]}, so ` : '';
 }
 
 function siblingsBefore({ who, detail: { key }, event, scenario, past }: At): readonly Version[] {
@@ -188,9 +190,9 @@ function siblingsBefore({ who, detail: { key }, event, scenario, past }: At): re
   return last && last.at >= wipedAt({ scenario, trace: past }, who) ? last.detail.siblings : [];
 }
 
-function dotOf(versions: readonly Version[]): string {
+function dotOf(versions: readonly Version[]): Words {
   const dot = versions.length === 1 ? versions[0]?.dot : undefined;
-  return dot ? ` (write #${dot.count})` : '';
+  return dot ? say` (write #${dot.count})` : '';
 }
 
 function has(versions: readonly Version[], id: string): boolean {

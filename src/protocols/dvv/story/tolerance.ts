@@ -1,3 +1,4 @@
+import { say } from '#say';
 import { independentReplicas, statesIn, type Tolerance, type World } from '../../../core/sim/define.ts';
 import { type CatchingUp, ofReplicaFault } from '../../common/replica-tolerance.ts';
 import { replica } from '../algorithm/replica.ts';
@@ -16,7 +17,7 @@ const CATCHING_UP: CatchingUp = {
     Sync: 'Dots and vectors show which values are already replaced, however late or often a message arrives.',
   },
   afterLoss: 'A replica that misses a write gets it with a later round of gossip, which sends all values again.',
-  afterWipe: (process) => `Another replica still has the values, and gossip brings them back to ${process}.`,
+  afterWipe: (process) => say`Another replica still has the values, and gossip brings them back to ${process}.`,
 };
 
 export const tolerance: Tolerance = {

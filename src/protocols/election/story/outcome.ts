@@ -1,4 +1,5 @@
 /** Who leads at the end, and what the election has cost. */
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -21,23 +22,23 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const living = livingNodes(world);
   const leaders = leadersAmong(living);
   if (leaders.length > 1) {
-    const fault = `${listOf(leaders)} lead at the same time`;
+    const fault = say`${listOf(leaders)} lead at the same time`;
     const isPatient = living.every((state) => waitOf(state) > 2 * state.delayBound);
     const text = joined([
-      `<fault>${fault}</fault>.`,
+      say`<fault>${fault}</fault>.`,
       isPatient && 'These elections cannot tell a silent node from a crashed one.',
     ]);
     const assumes = [answerWait, asks, yields, passesOn, objects, wins];
-    return { result: 'allowed', text, assumes, plain: `${fault}.` };
+    return { result: 'allowed', text, assumes, plain: say`${fault}.` };
   }
   const [leader] = firstUnled(world) ? [] : leadersAmong(runningNodes(world));
-  const every = `every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
+  const every = say`every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
   const isBroken = verdicts.some(({ holds }) => holds === false);
   if (!isBroken && matches.some(({ situation }) => situation === twoLeaders.id)) {
-    const fault = 'two nodes led at the same time';
+    const fault = say`two nodes led at the same time`;
     const text = leader
-      ? `For a while <fault>${fault}</fault>. Now ${every} follows ${leader}.`
-      : `For a while <fault>${fault}</fault>.`;
+      ? say`For a while <fault>${fault}</fault>. Now ${every} follows ${leader}.`
+      : say`For a while <fault>${fault}</fault>.`;
     return { result: 'allowed', text };
   }
   if (leader === undefined) return { result: 'open', text: UNLED, safe: 'No two nodes led at the same time.' };
@@ -46,8 +47,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const isCalm = scenario.faults.every(({ kind }) => kind === 'trigger');
   const isKey = isCalm && scenario.options.algorithm !== 'ring' && sent > living.length;
   const plain = joined([
-    `<settled>${leader} leads</settled>, and ${every} knows it.`,
-    sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`,
+    say`<settled>${leader} leads</settled>, and ${every} knows it.`,
+    sent === 0 ? 'No election was held.' : say`That took ${count(sent, 'election message')}.`,
   ]);
   const text = joined([plain, isKey && 'In Bully, each node passes the question on to all higher nodes.']);
   return {
@@ -63,13 +64,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 /** One leader is promised only if every living node answers in time, and none restarts. */
 function riskIn({ scenario: { model, network, faults }, trace }: EndedRun, leader: ProcessId): Risk | undefined {
   const damage = twoLeaders.id;
-  const because = (cause: string) => ({
-    text: `${cause} can make a living node look crashed, so two nodes can lead at once.`,
+  const because = (cause: Words) => ({
+    text: say`${cause} can make a living node look crashed, so two nodes can lead at once.`,
     damage,
   });
-  if (model.timing === 'asynchronous' || (model.gst ?? 0) > 0) return because('A delay without a bound');
-  if (network.loss > 0 || losesToLiving(trace)) return because('A lost message');
-  if (faults.some((fault) => fault.kind === 'pause' && fault.process === leader)) return because('A pause');
+  if (model.timing === 'asynchronous' || (model.gst ?? 0) > 0) return because(say`A delay without a bound`);
+  if (network.loss > 0 || losesToLiving(trace)) return because(say`A lost message`);
+  if (faults.some((fault) => fault.kind === 'pause' && fault.process === leader)) return because(say`A pause`);
   const hasRestarted = eventsOfKind(trace, 'restart').some((id) => trace.lanes[trace.lane(id)] === leader);
   return hasRestarted
     ? {

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
 
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -22,10 +23,10 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     suspect({ who, detail: { leader }, scenario }) {
       const now =
-        scenario.options.algorithm === 'ring' ? 'sends its own number round the ring' : 'asks all higher nodes';
+        scenario.options.algorithm === 'ring' ? say`sends its own number round the ring` : say`asks all higher nodes`;
       return {
-        text: `${who} gets <fault>no answer</fault> in time from its leader, ${leader}. It starts an election and <now>${now}</now>.`,
-        plain: `${who} gets no answer in time from its leader, ${leader}. It starts an election.`,
+        text: say`${who} gets <fault>no answer</fault> in time from its leader, ${leader}. It starts an election and <now>${now}</now>.`,
+        plain: say`${who} gets no answer in time from its leader, ${leader}. It starts an election.`,
         despite: [answerWait],
         title: `${who} notices`,
         weight: 'key',
@@ -34,7 +35,7 @@ export const tell = narration<typeof messages, typeof steps>({
     },
     skip({ who, detail: { successor } }) {
       const unanswered = { type: ['Candidate', 'Elected'], from: who, to: successor };
-      const text = `${who} gets no acknowledgement from ${successor} in time, and skips it.`;
+      const text = say`${who} gets no acknowledgement from ${successor} in time, and skips it.`;
       return {
         text,
         title: `${successor} is skipped`,
@@ -57,8 +58,8 @@ function ofCandidate({ who, event, past, world }: Occasion): Telling {
   const state = stateIn(node, world(), who);
   const isOneEnough = state && yields({ ...state, answers: higherThan(state).slice(0, 1) });
   return {
-    text: `${who} asks all higher nodes whether they are alive.${isOneEnough ? ' Any that answers OK takes the election over.' : ''}`,
-    plain: `${who} starts an election.`,
+    text: say`${who} asks all higher nodes whether they are alive.${isOneEnough ? say` Any that answers OK takes the election over.` : ''}`,
+    plain: say`${who} starts an election.`,
     despite: [answerWait],
     title: `${who} asks`,
     weight: past.word(event.cause ?? event.id) === 'Election' ? 'key' : 'turn',
@@ -71,8 +72,8 @@ function ofNumber({ who, payload: { id }, decided }: AtArrival<Named>): Telling 
   if (isPassed === undefined || id === who) return undefined;
   return {
     text: isPassed
-      ? `${who} has passed on the number of ${id}, which is higher than its own.`
-      : `${who} discards the lower number of ${id}.`,
+      ? say`${who} has passed on the number of ${id}, which is higher than its own.`
+      : say`${who} discards the lower number of ${id}.`,
     despite: [answerWait],
     title: isPassed ? `${id} goes round` : `${id} is discarded`,
     focus: { chain: 1 },
@@ -98,13 +99,13 @@ function ofParticipant(at: Occasion): Telling | undefined {
   const passed = stateIn(node, world(), who)?.passed;
   if (!passed) return undefined;
   const hasLed = wasLeader(at);
-  const plain = `${who} ${hasLed ? 'steps down and ' : ''}sends ${passed === who ? 'its own number' : `the number of ${passed}`} round the ring.`;
+  const plain = say`${who} ${hasLed ? 'steps down and ' : ''}sends ${passed === who ? 'its own number' : say`the number of ${passed}`} round the ring.`;
   const proposal = { plain, despite: [answerWait], focus: { chain: 1 }, rule: passesOn };
   if (hasLed && rivalOf(at)) return { ...proposal, text: plain, title: `${who} steps down`, weight: 'key' };
   const text =
     passed === who
-      ? `${who} proposes itself: it sends its own number round the ring.`
-      : `${passed} is higher, so ${who} ${hasLed ? 'steps down and ' : ''}passes that number on.`;
+      ? say`${who} proposes itself: it sends its own number round the ring.`
+      : say`${passed} is higher, so ${who} ${hasLed ? 'steps down and ' : ''}passes that number on.`;
   return { ...proposal, text, title: `${passed} is proposed` };
 }
 
@@ -112,8 +113,8 @@ function ofYielding({ who, event, world }: Occasion): Telling | undefined {
   const state = stateIn(node, world(), who);
   if (!state?.answers.length) return undefined;
   return {
-    text: `${state.answers.at(-1)} is higher and <now>answers OK</now>, so ${who} yields and waits to hear who leads.`,
-    plain: `${who} has an OK from ${listOf(state.answers)}. It yields and waits to hear who leads.`,
+    text: say`${state.answers.at(-1)} is higher and <now>answers OK</now>, so ${who} yields and waits to hear who leads.`,
+    plain: say`${who} has an OK from ${listOf(state.answers)}. It yields and waits to hear who leads.`,
     assumes: [asks, yields],
     despite: [answerWait],
     title: `${who} yields`,
@@ -124,28 +125,28 @@ function ofYielding({ who, event, world }: Occasion): Telling | undefined {
 function ofFollower(at: AtStep<{ readonly leader: ProcessId }>): Telling {
   const { who, event, world } = at;
   const { leader } = at.detail;
-  const settled = `${leader} leads`;
+  const settled = say`${leader} leads`;
   const living = livingNodes(world());
   const since = event.at - Math.max(0, ...living.map(waitOf));
   const focus = { chain: 1, effects: false, also: [{ type: 'Coordinator', from: leader, since }] };
   const news = { focus, despite: [answerWait] };
   if (living.some(({ id }) => id === leader) && living.every((state) => state.leader === leader))
-    return { ...news, text: `Every living node now knows that <settled>${settled}</settled>.`, title: 'All agree' };
+    return { ...news, text: say`Every living node now knows that <settled>${settled}</settled>.`, title: 'All agree' };
   const actual = living.find(({ id }) => id === leader)?.leader;
   if (actual && actual !== leader) {
-    const text = `${who} is told that <settled>${settled}</settled>, and follows it. But <fault>${leader} itself follows ${actual}</fault>.`;
+    const text = say`${who} is told that <settled>${settled}</settled>, and follows it. But <fault>${leader} itself follows ${actual}</fault>.`;
     return { ...news, text, title: 'Outdated news', weight: wasLeader(at) ? 'key' : 'turn' };
   }
   return wasLeader(at)
     ? {
         ...news,
-        text: `${who} is told that <settled>${settled}</settled>, and steps down.`,
+        text: say`${who} is told that <settled>${settled}</settled>, and steps down.`,
         title: `${who} steps down`,
         weight: 'key',
       }
     : {
         ...news,
-        text: `${who} is told that <settled>${settled}</settled>.`,
+        text: say`${who} is told that <settled>${settled}</settled>.`,
         title: `${who} follows`,
         weight: 'detail',
       };
@@ -172,20 +173,20 @@ function ofLeader(at: Occasion): Telling | undefined {
     ? { chain: 1, effects: false, also: [own] }
     : { chain: 1, also: [asked], missing: { type: 'Answer', since }, key: news.type, fault: asked, settled: news };
   const higher = higherThan(state);
-  const fault = higher.length === 1 ? `gets no OK from ${higher[0]} in time` : 'gets no OK in time';
+  const fault = higher.length === 1 ? say`gets no OK from ${higher[0]} in time` : say`gets no OK in time`;
   const reason = isRound
-    ? `In a ring election, each node passes on only the higher number. ${who} gets its own number back`
+    ? say`In a ring election, each node passes on only the higher number. ${who} gets its own number back`
     : higher.length === 0
-      ? `${who} has the highest number`
-      : `In a Bully election, a node yields if a higher one answers OK. ${who} <fault>${fault}</fault>`;
+      ? say`${who} has the highest number`
+      : say`In a Bully election, a node yields if a higher one answers OK. ${who} <fault>${fault}</fault>`;
   const premises = { assumes: [passesOn, asks, yields], despite: [answerWait] };
   const again = hasWonBefore(at) ? ' again' : '';
   const rival = rivalOf(at);
   if (rival !== undefined) {
-    const clash = `${rival.id} still leads too`;
+    const clash = say`${rival.id} still leads too`;
     return {
-      text: `${reason}. It takes over${again}, but <fault>${clash}</fault>.`,
-      plain: `${who} takes over${again}, but ${clash}.`,
+      text: say`${reason}. It takes over${again}, but <fault>${clash}</fault>.`,
+      plain: say`${who} takes over${again}, but ${clash}.`,
       ...premises,
       title: 'Two leaders',
       weight: 'harm',
@@ -193,10 +194,10 @@ function ofLeader(at: Occasion): Telling | undefined {
       rule: isRound ? wins : answerWait,
     };
   }
-  const settled = `${who} leads`;
+  const settled = say`${who} leads`;
   return {
-    text: `${reason}. So <settled>${settled}</settled>${again}.`,
-    plain: `${who} declares itself the leader.`,
+    text: say`${reason}. So <settled>${settled}</settled>${again}.`,
+    plain: say`${who} declares itself the leader.`,
     ...premises,
     title: state.sent === 0 ? settled : `${who} wins`,
     weight: state.sent === 0 ? 'turn' : 'key',

@@ -1,4 +1,5 @@
 /** Silence starts an election. */
+import { say } from '#say';
 import { own } from '../../../core/base/own.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { timeText } from '../../../core/base/words.ts';
@@ -27,7 +28,7 @@ export const tolerance: Tolerance = {
       at,
       process,
       without: [leader],
-      text: `${process} gets no answer from its leader ${leader}, and starts an election at ${timeText(at)}.`,
+      text: say`${process} gets no answer from its leader ${leader}, and starts an election at ${timeText(at)}.`,
     })),
   ofFault(fault, { scenario, trace, world, hit: [send] }) {
     if (fault.kind === 'duplicate' && send !== undefined) {
@@ -38,17 +39,17 @@ export const tolerance: Tolerance = {
     if (leader === undefined || rival !== undefined) return undefined;
     const isHighest = byRank(withStatus(world, 'up', scenario.processes)).at(-1) === leader;
     if (fault.kind === 'restart')
-      return isHighest && `An election picks the highest running node, and that is ${leader}.`;
+      return isHighest && say`An election picks the highest running node, and that is ${leader}.`;
     if (fault.kind !== 'crash' || !isHighest || byRank([fault.process, leader])[0] === leader) return undefined;
     const isSkipped = stepsIn('skip', trace).some(
       ({ at, detail }) => at >= fault.at && detail.successor === fault.process,
     );
     if (isSkipped && send !== undefined)
-      return `The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`;
+      return say`The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`;
     if (stepsIn('suspect', trace).some(({ at, detail }) => at >= fault.at && detail.leader === fault.process))
       return undefined;
     if (!stepsIn('follow', trace).some(({ at }) => at >= fault.at)) return undefined;
-    return ifHarmless(`These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`);
+    return ifHarmless(say`These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`);
   },
 };
 

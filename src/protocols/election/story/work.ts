@@ -1,5 +1,6 @@
 /** What an election is for, and what a node waits for. */
 
+import { say } from '#say';
 import { lastLeader, nobody } from '#strings/common-cluster.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
@@ -95,19 +96,19 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const { leader, answers, processes } = state;
   if (leader !== null) {
     if (roleIn(world, process) === 'checking')
-      return { text: `${process} waits for ${leader} to answer its ping.`, needs: [leader] };
+      return { text: say`${process} waits for ${leader} to answer its ping.`, needs: [leader] };
     const isLed = inReach(world, process, leadersAmong(livingNodes(world))).includes(leader);
     return isLed
       ? undefined
-      : { text: `${process} takes ${leader} for the leader until a ping goes unanswered.`, needs: [leader] };
+      : { text: say`${process} takes ${leader} for the leader until a ping goes unanswered.`, needs: [leader] };
   }
   if (roleIn(world, process) === 'waiting')
     return {
-      text: `${process} has yielded to ${listOf(answers)}, and waits to hear who leads.`,
+      text: say`${process} has yielded to ${listOf(answers)}, and waits to hear who leads.`,
       needs: higherThan(state),
     };
-  if (answers.length > 0) return { text: `${process} has an OK from ${listOf(answers)}, but has not yielded.` };
+  if (answers.length > 0) return { text: say`${process} has an OK from ${listOf(answers)}, but has not yielded.` };
   return state.passed === null
-    ? { text: `${process} waits for an OK from a higher node.`, needs: higherThan(state) }
-    : { text: `${process} waits for the election to come round the ring.`, needs: processes };
+    ? { text: say`${process} waits for an OK from a higher node.`, needs: higherThan(state) }
+    : { text: say`${process} waits for the election to come round the ring.`, needs: processes };
 }

@@ -1,5 +1,6 @@
 /** Sentences on what a client gets: records, a timeout, or no answer at all. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -30,13 +31,13 @@ export function ofGiveUp({ who, event: { name, detail }, world }: AtEvent<'step'
   }));
   const most = Math.max(0, ...copies.map(({ times }) => times));
   const holders = copies.filter(({ times }) => times === most).map(({ id }) => id);
-  const left = `Yet the record is stored ${most > 1 ? `${most} times ` : ''}on ${holders.length > 1 ? 'each of ' : ''}${listOf(holders)}.`;
-  return { text: joined([`${who} has no attempt left, and gives up.`, most > 0 && left]), title: `${who} gives up` };
+  const left = say`Yet the record is stored ${most > 1 ? say`${most} times ` : ''}on ${holders.length > 1 ? 'each of ' : ''}${listOf(holders)}.`;
+  return { text: joined([say`${who} has no attempt left, and gives up.`, most > 0 && left]), title: `${who} gives up` };
 }
 
 export function ofRetry({ who, detail: { silent } }: At<'retry'>): Telling | undefined {
   if (silent.length === 0) return undefined;
-  const text = `${who} times out with no answer from ${listOf(silent)}, and asks for the list of replicas again.`;
+  const text = say`${who} times out with no answer from ${listOf(silent)}, and asks for the list of replicas again.`;
   return { text, title: `${who} times out`, focus: { chain: 0 } };
 }
 
@@ -48,7 +49,7 @@ export function ofResult(at: Occasion): Telling | undefined {
     return missed ? ofStaleRead(at, step, missed) : ofRead(step, at.past);
   }
   if (step?.name !== 'appended') return undefined;
-  const text = `${at.who} learns that ${quoted(step.detail.record)} was appended at offset ${step.detail.offset}.`;
+  const text = say`${at.who} learns that ${quoted(step.detail.record)} was appended at offset ${step.detail.offset}.`;
   return { text, title: `${at.who} gets the offset`, weight: 'detail', focus: { chain: 1, effects: false } };
 }
 
@@ -58,34 +59,37 @@ function ofStaleRead(
   missed: Placed,
 ): Telling {
   const { server, isCached } = read.detail;
-  const fault = `misses ${quoted(missed.record)}`;
-  const because = (cause: string, also: MessageQuery[] = []): Telling => ({
-    text: `${cause} ${who} reads there, and <fault>${fault}</fault>.`,
+  const fault = say`misses ${quoted(missed.record)}`;
+  const because = (cause: Words, also: MessageQuery[] = []): Telling => ({
+    text: say`${cause} ${who} reads there, and <fault>${fault}</fault>.`,
     title: `${who} misses a record`,
     weight: 'harm',
     rule: allWritten,
     despite: [allWritten],
-    plain: `${who} reads from ${server}, and ${fault}, whose append had succeeded.`,
+    plain: say`${who} reads from ${server}, and ${fault}, whose append had succeeded.`,
     focus: { ...ROUND_TRIP, also, fault: { type: 'Records' } },
   });
   const success = successOf(missed, past);
   if (success?.detail.replicas.includes(server) === false) {
     const wasDown = isDownAtEnd(past.prefix(success.id), server);
-    const absence = `${server} was ${wasDown ? 'down' : 'left out'} when ${quoted(missed.record)} was appended`;
-    if (isCached) return because(`${absence}, but it stayed in ${who}’s cached list of replicas.`);
+    const absence = say`${server} was ${wasDown ? 'down' : 'left out'} when ${quoted(missed.record)} was appended`;
+    if (isCached) return because(say`${absence}, but it stayed in ${who}’s cached list of replicas.`);
     const unable = departed(nextVersion) ? 'Without version numbers, ' : '';
-    return because(`${absence}. ${unable}${masterOf(scenario.processes)} still lists it.`, [
+    return because(say`${absence}. ${unable}${masterOf(scenario.processes)} still lists it.`, [
       { type: 'Locations', to: who },
     ]);
   }
   if (!success || !decided(allWritten, success.id)?.departs)
-    return because(`${server} lacks a record whose append had succeeded.`);
+    return because(say`${server} lacks a record whose append had succeeded.`);
   const also = [{ ...atOffset('Write', success.detail), to: server }, replyFor(missed)];
-  return because(`${success.process} reported success to ${missed.record.client} without waiting for ${server}.`, also);
+  return because(
+    say`${success.process} reported success to ${missed.record.client} without waiting for ${server}.`,
+    also,
+  );
 }
 
 /** Why this read may differ from one at another replica, although it misses no finished append. */
-function remarkOnRead({ id, detail: { slots, first } }: StepNamed<'read'>, trace: Trace): string | undefined {
+function remarkOnRead({ id, detail: { slots, first } }: StepNamed<'read'>, trace: Trace): Words | undefined {
   const { records } = sift(slots);
   const before = lastStep('read', trace, (one) => one.id < id);
   if (before?.detail.first === first) {
@@ -93,19 +97,19 @@ function remarkOnRead({ id, detail: { slots, first } }: StepNamed<'read'>, trace
       .records.map((record) => records.findIndex((one) => isSame(one, record)))
       .filter((place) => place >= 0);
     if (places.some((place, index) => place < (places[index - 1] ?? 0)))
-      return `${before.process} got records in another order from ${before.detail.server}.`;
+      return say`${before.process} got records in another order from ${before.detail.server}.`;
   }
   const successes = recentSuccesses(trace);
   const unfinished = stepsIn('order', trace, { latest: TAIL }).find(
     ({ detail: { record, offset } }) =>
       isSame(slots[offset - first], record) && !successes.some((one) => isSame(one.record, record)),
   )?.detail;
-  if (unfinished) return `The append at offset ${unfinished.offset} has not succeeded, but readers can see it.`;
+  if (unfinished) return say`The append at offset ${unfinished.offset} has not succeeded, but readers can see it.`;
   const unseen = successes
     .slice(-TAIL)
     .findLast(({ record, offset }) => offset >= first && !records.some((one) => isSame(one, record)))?.record;
   return (
-    unseen && `${quoted(unseen)} is missing, but ${unseen.client} had not heard of its success when this read began.`
+    unseen && say`${quoted(unseen)} is missing, but ${unseen.client} had not heard of its success when this read began.`
   );
 }
 
@@ -119,9 +123,9 @@ function ofRead(read: StepNamed<'read'>, trace: Trace): Telling {
       : listOf(records.map(quoted)) || 'no record';
   return {
     text: joined([
-      `${read.process} reads ${found} from ${server}${isCached ? ', using a cached list of replicas' : ''}.`,
-      holes > 0 && `The reader skips ${count(holes, 'hole')}.`,
-      duplicates > 0 && `Each record has a unique id, so the reader drops ${count(duplicates, 'duplicate')}.`,
+      say`${read.process} reads ${found} from ${server}${isCached ? say`, using a cached list of replicas` : ''}.`,
+      holes > 0 && say`The reader skips ${count(holes, 'hole')}.`,
+      duplicates > 0 && say`Each record has a unique id, so the reader drops ${count(duplicates, 'duplicate')}.`,
       remark,
     ]),
     title: `${read.process} reads ${count(records.length, 'record')}`,

@@ -1,4 +1,5 @@
 /** The sentence of the moment. */
+import { say } from '#say';
 import { narration } from '../../../core/sim/define.ts';
 import type { messages, Refusal, steps } from '../algorithm/messages.ts';
 import { ofFailure, ofOrder, ofOverwrite, ofPush, ofSuccess } from './tell-append.ts';
@@ -27,8 +28,8 @@ export const tell = narration<typeof messages, typeof steps>({
     acknowledge: ofSuccess,
     fail: ofFailure,
     refuse: ({ who, detail }) => ({
-      text: `${who} ${REFUSALS[detail.reason]}, so it refuses the request of ${detail.sender}.`,
-      plain: `${who} refuses the request of ${detail.sender}.`,
+      text: say`${who} ${REFUSALS[detail.reason]}, so it refuses the request of ${detail.sender}.`,
+      plain: say`${who} refuses the request of ${detail.sender}.`,
       title: `${who} refuses`,
       focus: { chain: 1 },
     }),

@@ -1,5 +1,6 @@
 /** Why a fault does or does not hold up an append. */
 
+import { say } from '#say';
 import {
   durationsOnly,
   eventsOfKind,
@@ -48,6 +49,6 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
 function ofDrift(process: ProcessId, { scenario, trace }: FinishedRun): Why {
   const troubles = ['fail', 'refuse', 'retry', 'suspect', 'wait'].flatMap((name) => trace.steps(name));
   if (troubles.length > 0 || trace.steps('grant').length > 1 || !scenario.processes.includes(process)) return undefined;
-  const use = isMaster(process) ? 'to time leases and heartbeats' : 'for heartbeats, leases and write timeouts';
-  return ifHarmless(`${process} uses its clock only ${use}, and no request fails because of them.`);
+  const use = isMaster(process) ? say`to time leases and heartbeats` : say`for heartbeats, leases and write timeouts`;
+  return ifHarmless(say`${process} uses its clock only ${use}, and no request fails because of them.`);
 }

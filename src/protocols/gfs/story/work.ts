@@ -1,4 +1,5 @@
 /** The appends and reads, the damage that they leave, and what each process waits for. */
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   harmMeasure,
@@ -29,8 +30,8 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
     id,
     jobs: jobs.filter(({ input }) => input.op.includes(id)),
     tell: ({ done, planned }) => {
-      if (done === planned) return `${shareOf(done, planned, id)} succeeded.`;
-      return done === 0 ? `No ${id} succeeded.` : `${shareOf(planned - done, planned, id)} did not succeed.`;
+      if (done === planned) return say`${shareOf(done, planned, id)} succeeded.`;
+      return done === 0 ? say`No ${id} succeeded.` : say`${shareOf(planned - done, planned, id)} did not succeed.`;
     },
     wait: `The wait for one ${id}`,
   }));
@@ -57,8 +58,8 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const open = stateIn(chunkserver, world, who)?.pending[0];
   if (open) {
     const { missing, mutation } = open;
-    if (missing.length === 0) return { text: `${who} has every confirmation, but reports no success.` };
-    return { text: `${who} waits for ${listOf(missing)} to confirm ${quoted(mutation.record)}.`, needs: missing };
+    if (missing.length === 0) return { text: say`${who} has every confirmation, but reports no success.` };
+    return { text: say`${who} waits for ${listOf(missing)} to confirm ${quoted(mutation.record)}.`, needs: missing };
   }
   const state = stateIn(client, world, who);
   if (!state?.current || !control) return undefined;
@@ -70,10 +71,10 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     const wait = isHeard && waitOfMaster(control);
     return wait
       ? { ...wait, via: control.id }
-      : { text: `${who} waits for the list of replicas from ${control.id}.`, needs: awaited };
+      : { text: say`${who} waits for the list of replicas from ${control.id}.`, needs: awaited };
   }
-  const what = record ? `confirm ${quoted(record)}` : 'answer a read';
-  return { text: `${who} waits for ${listOf(awaited)} to ${what}.`, needs: awaited };
+  const what = record ? say`confirm ${quoted(record)}` : say`answer a read`;
+  return { text: say`${who} waits for ${listOf(awaited)} to ${what}.`, needs: awaited };
 }
 
 /** A cut that the master cannot see stops every attempt, whichever step the client is at. */
@@ -88,26 +89,28 @@ function cutOnRoute(who: ProcessId, locations: Locations, control: Master, world
     [id, primary],
   ]);
   const [from, to] = links.find(([one, other]) => one !== other && isCut(world, one, other)) ?? [];
-  return from && to ? { text: `An append needs the link from ${from} to ${to}.`, needs: [to], via: from } : undefined;
+  return from && to
+    ? { text: say`An append needs the link from ${from} to ${to}.`, needs: [to], via: from }
+    : undefined;
 }
 
 function waitOfMaster(state: Master): Wait | undefined {
   const { id, invited, lease, leasedUntil } = state;
   if (available(state).length === 0)
     return {
-      text: `${id} hears from no current replica.`,
+      text: say`${id} hears from no current replica.`,
       needs: state.servers,
       assumes: [isCurrent],
-      plain: `${id} lists no replica.`,
+      plain: say`${id} lists no replica.`,
     };
   const needs = invited.filter((server) => !confirmed(state).includes(server));
   if (needs.length > 0)
-    return { text: `${id} waits for ${listOf(needs)} to confirm version ${state.proposed}.`, needs };
+    return { text: say`${id} waits for ${listOf(needs)} to confirm version ${state.proposed}.`, needs };
   if (lease === null)
     return leasedUntil === null
       ? undefined
-      : { text: `${id} has restarted, and waits for any earlier lease to expire.` };
+      : { text: say`${id} has restarted, and waits for any earlier lease to expire.` };
   return absent(state).length > 0
-    ? { text: `${id} waits for the lease of ${lease.primary} to expire.`, needs: absent(state) }
+    ? { text: say`${id} waits for the lease of ${lease.primary} to expire.`, needs: absent(state) }
     : undefined;
 }

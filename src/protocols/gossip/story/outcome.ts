@@ -1,4 +1,5 @@
 /** How far the rumor has come at the end of a run. */
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   type OutcomeTelling,
@@ -20,7 +21,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
     const learnings = stepsIn('learn', trace);
     const firstTimes = informed.map((id) => learnings.find(({ process }) => process === id)?.at ?? 0);
     const rounds = count(roundAt(scenario, Math.max(...firstTimes)), 'round');
-    const text = `The rumor reached <settled>all ${informed.length} nodes</settled> in ${rounds}, without a coordinator.`;
+    const text = say`The rumor reached <settled>all ${informed.length} nodes</settled> in ${rounds}, without a coordinator.`;
     return { result: 'fine', text, risk: riskIn(scenario) };
   }
   const down = withStatus(world, 'crashed', left);
@@ -28,7 +29,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
     return { result: 'open', text: 'Not every node knows the rumor.', safe: '', isKey: hasDiedOut(world) };
   return {
     result: 'fine',
-    text: `Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? 'is down and does' : 'are down and do'} not know it.`,
+    text: say`Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? say`is down and does` : say`are down and do`} not know it.`,
     risk: riskIn(scenario),
   };
 }
@@ -38,6 +39,6 @@ function riskIn(scenario: Scenario): Risk | undefined {
   const { mode = 'push', stopAfter = 0 } = scenario.options;
   const rounds = Number(stopAfter);
   if (mode !== 'push' || rounds === 0 || startOfRound(scenario, rounds + 1) >= scenario.duration) return undefined;
-  const text = `Nodes stop pushing after ${count(rounds, 'round')}, so the rumor can die out before it reaches every node.`;
+  const text = say`Nodes stop pushing after ${count(rounds, 'round')}, so the rumor can die out before it reaches every node.`;
   return { text, damage: 'dies-out' };
 }

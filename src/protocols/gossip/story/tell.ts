@@ -1,4 +1,5 @@
 /** A run told round by round: who learns the rumor, and how many messages are wasted. */
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -35,26 +36,26 @@ function ofRoundStart({ who, event, scenario, world }: AtEvent<'send'>): Telling
   if (round > 1 || knew !== 1) {
     const text =
       knew === processes.length
-        ? `All ${knew} nodes know the rumor. None can see that, so the pushes go on.`
-        : `Round ${round} begins. The rumor is at ${knew} of ${processes.length} nodes.`;
+        ? say`All ${knew} nodes know the rumor. None can see that, so the pushes go on.`
+        : say`Round ${round} begins. The rumor is at ${knew} of ${processes.length} nodes.`;
     return { text, title: `Round ${round}`, weight: 'detail', focus: NO_ARROWS };
   }
-  const partners = Number(options.fanout ?? 1) === 1 ? 'one random node' : `${options.fanout} random nodes`;
-  const pushes = options.mode === 'push-pull' ? 'tells or asks' : 'that knows it tells';
-  const settled = `${processes[0]} knows the rumor`;
+  const partners = Number(options.fanout ?? 1) === 1 ? 'one random node' : say`${options.fanout} random nodes`;
+  const pushes = options.mode === 'push-pull' ? 'tells or asks' : say`that knows it tells`;
+  const settled = say`${processes[0]} knows the rumor`;
   const state = stateIn(node, world(), who);
   const isTypical = state && partnerCount(state) === Math.min(state.options.fanout, state.peers.length);
-  const text = `Only <settled>${settled}</settled>. In ${isTypical ? 'every' : 'the first'} round, each node ${options.mode === 'pull' ? 'without it asks' : pushes} ${partners}.`;
+  const text = say`Only <settled>${settled}</settled>. In ${isTypical ? 'every' : 'the first'} round, each node ${options.mode === 'pull' ? 'without it asks' : pushes} ${partners}.`;
   return { text, title: 'One knows', focus: NO_ARROWS };
 }
 
 /** A regular round is told as a whole at its end, and its single learners are details. */
 function ofLearning(at: AtStep<{ readonly from: ProcessId }>): Telling {
   const { who, event, detail, scenario, past, world } = at;
-  const text = `${who} hears the rumor ${hasLearnedBefore(event.id, past) ? 'again, ' : ''}from ${detail.from}.`;
+  const text = say`${who} hears the rumor ${hasLearnedBefore(event.id, past) ? 'again, ' : ''}from ${detail.from}.`;
   const title = `${who} learns`;
   if (regularRound(at)) return { text, title, weight: 'detail' };
-  return { text: `${text} Now ${informedIn(world()).length} of ${scenario.processes.length} nodes know it.`, title };
+  return { text: say`${text} Now ${informedIn(world()).length} of ${scenario.processes.length} nodes know it.`, title };
 }
 
 function ofRoundEnd(at: Occasion): Telling | undefined {
@@ -67,20 +68,20 @@ function ofRoundEnd(at: Occasion): Telling | undefined {
   if (isLast && learners.length === 0) return undefined;
   const now =
     learners.length > 1
-      ? `${isLast ? `the last ${learners.length}` : `${learners.length} more`} nodes learn it`
-      : `${learners[0]?.process ?? 'nobody new'} ${isLast ? 'is the last to learn' : 'learns'} it`;
-  const news = learners.length > 0 ? `<now>${now}</now>` : now;
+      ? say`${isLast ? say`the last ${learners.length}` : say`${learners.length} more`} nodes learn it`
+      : say`${learners[0]?.process ?? 'nobody new'} ${isLast ? say`is the last to learn` : 'learns'} it`;
+  const news = learners.length > 0 ? say`<now>${now}</now>` : now;
   const { mode = 'push' } = scenario.options;
-  const asks = mode === 'pull' ? 'nodes ask at random for the rumor' : 'nodes push and pull the rumor';
-  const calls = mode === 'push' ? `the rumor is sent ${sent === 1 ? 'once' : `${sent} times`}` : asks;
+  const asks = mode === 'pull' ? say`nodes ask at random for the rumor` : say`nodes push and pull the rumor`;
+  const calls = mode === 'push' ? say`the rumor is sent ${sent === 1 ? 'once' : say`${sent} times`}` : asks;
   const isEasyPull = mode === 'pull' && isLast && 2 * learners.length < informed;
-  const luck = isEasyPull ? ' Most nodes know it by now, so a random question is likely to succeed.' : '';
+  const luck = isEasyPull ? say` Most nodes know it by now, so a random question is likely to succeed.` : '';
   const waited = number - roundAt(scenario, stepsIn('learn', past, { latest: 2 }).at(-2)?.at ?? 0);
   const isStraggler = isLast && learners.length === 1 && waited > 2 && rumors > 2 && rumors === sent;
   return {
     text: isStraggler
-      ? `${news}, ${waited} rounds after all the others. Partners are picked at random, so ${rumors - 1} of this round’s ${sent} messages are wasted.`
-      : `In round ${number}, ${calls} and ${news}.${tellWaste(round) || luck}`,
+      ? say`${news}, ${waited} rounds after all the others. Partners are picked at random, so ${rumors - 1} of this round’s ${sent} messages are wasted.`
+      : say`In round ${number}, ${calls} and ${news}.${tellWaste(round) || luck}`,
     title: learners.length === 0 ? 'Nobody learns' : isLast ? 'All know' : `${informed} know`,
     weight: isLast || learners.length > 1 || (learners.length > 0 && lost > 0) ? 'key' : 'turn',
     focus: focusOn(round),
@@ -88,13 +89,13 @@ function ofRoundEnd(at: Occasion): Telling | undefined {
   };
 }
 
-function tellWaste({ learners, rumors, lost, unread }: Round): string {
+function tellWaste({ learners, rumors, lost, unread }: Round): Words {
   const wasted = rumors - learners.length;
   if (lost > 0)
-    return ` ${lost === 1 ? 'One message does' : `${lost} messages do`} not arrive${learners.length > 0 ? ', but the rumor spreads anyway' : ''}.`;
-  if (unread > 0) return ` A pause leaves ${count(unread, 'message')} unread.`;
+    return say` ${lost === 1 ? 'One message does' : say`${lost} messages do`} not arrive${learners.length > 0 ? say`, but the rumor spreads anyway` : ''}.`;
+  if (unread > 0) return say` A pause leaves ${count(unread, 'message')} unread.`;
   if (wasted === 0) return '';
-  return ` ${learners.length > 0 ? 'The other' : 'The'} ${wasted === 1 ? 'copy brings' : `${wasted} copies bring`} nothing new.`;
+  return say` ${learners.length > 0 ? 'The other' : 'The'} ${wasted === 1 ? 'copy brings' : say`${wasted} copies bring`} nothing new.`;
 }
 
 /** The messages that brought news are in front, and the round's others behind them. */

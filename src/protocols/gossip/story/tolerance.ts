@@ -1,4 +1,5 @@
 /** Random partners make every single node and message dispensable. */
+import { say, type Words } from '#say';
 import {
   type EventId,
   type Fault,
@@ -16,18 +17,18 @@ export const tolerance: Tolerance = {
 };
 
 /** The outage of the source, before any other node has the rumor. */
-function whyDelayed(fault: Fault, { scenario, trace }: RunSoFar): string | undefined {
+function whyDelayed(fault: Fault, { scenario, trace }: RunSoFar): Words | undefined {
   if (!silences(fault)) return undefined;
   const [first] = stepsIn('learn', trace);
   return fault.process === scenario.processes[0] && (first?.at ?? Infinity) >= (fault.until ?? Infinity)
-    ? `Only ${fault.process} knows the rumor, so no node can learn it while ${fault.process} is out of reach.`
+    ? say`Only ${fault.process} knows the rumor, so no node can learn it while ${fault.process} is out of reach.`
     : undefined;
 }
 
 function whyTolerated(
   fault: Fault,
   { scenario, trace, world, hit }: RunSoFar & { readonly world: World; readonly hit: readonly EventId[] },
-): string | undefined {
+): Words | undefined {
   const informed = informedIn(world);
   if (world.processes.some(({ id, status }) => status !== 'crashed' && !informed.includes(id))) return undefined;
   const [send] = hit;
@@ -36,7 +37,7 @@ function whyTolerated(
   const later = stepsIn('learn', trace).filter(({ at }) => at >= from);
   if (fault.kind === 'wipe') {
     const teacher = later.find(({ process }) => process === fault.process)?.detail.from;
-    return teacher && `The other nodes go on gossiping, so ${fault.process} hears the rumor from ${teacher}.`;
+    return teacher && say`The other nodes go on gossiping, so ${fault.process} hears the rumor from ${teacher}.`;
   }
   if (fault.kind === 'skew') return undefined;
   if (later.length === 0)
@@ -51,9 +52,9 @@ function whyTolerated(
     isOutage && later.find(({ process, at }) => process === fault.process && at >= (fault.until ?? Infinity));
   if (late)
     return late === later.at(-1)
-      ? `${late.process} hears no gossip in that time, and learns the rumor from ${late.detail.from} afterwards.`
+      ? say`${late.process} hears no gossip in that time, and learns the rumor from ${late.detail.from} afterwards.`
       : undefined;
   if (!isOutage && (send === undefined || fault.kind === 'partition')) return undefined;
   if (scenario.processes.length < 3 || Number(scenario.options.stopAfter ?? 0) > 0) return undefined;
-  return `Nodes pick new random partners in every round, so the rumor does not depend on any one ${isOutage ? 'node' : isAimed ? 'message' : 'link'}.`;
+  return say`Nodes pick new random partners in every round, so the rumor does not depend on any one ${isOutage ? 'node' : isAimed ? 'message' : 'link'}.`;
 }

@@ -1,5 +1,6 @@
 /** The rumor should reach every node that has not crashed. */
 
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -43,7 +44,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const survivors = world.processes.filter(({ status }) => status !== 'crashed');
   const left = survivors.map(({ id }) => id).filter((id) => !informed.includes(id));
   const surviving = survivors.length < trace.lanes.length ? 'surviving ' : '';
-  const who = left.length > MAX_NAMED ? `${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
+  const who = left.length > MAX_NAMED ? say`${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
   const rumor: Work = {
     id: 'rumor',
     jobs: survivors.flatMap(({ id, lane }): readonly Job[] =>
@@ -53,8 +54,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     longestWait: 'The last node’s wait for the rumor',
     tell: () =>
       left.length === 0
-        ? `Every ${surviving}node knows the rumor.`
-        : `${who} ${left.length === 1 ? 'does' : 'do'} not know the rumor.`,
+        ? say`Every ${surviving}node knows the rumor.`
+        : say`${who} ${left.length === 1 ? 'does' : 'do'} not know the rumor.`,
   };
   return [rumor, runningWork(world, scenario.processes, 'No node is running.')];
 }
@@ -77,9 +78,9 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (state === undefined || knows(state)) return undefined;
   if (hasDiedOut(world))
     return {
-      text: `Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
+      text: say`Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
       assumes: [stops],
-      plain: `Each node that knows it has stopped, so ${process} will never hear it.`,
+      plain: say`Each node that knows it has stopped, so ${process} will never hear it.`,
     };
   const needs = statesIn(node, world)
     .filter((one) => knows(one) && (one.options.mode !== 'push' || !one.hasStopped))
@@ -87,8 +88,8 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const reachable = inReach(world, process, needs).length;
   if (reachable > 0)
     return {
-      text: `${process} is in reach of ${count(reachable, 'node')} that can pass the rumor on, but partners are picked at random.`,
+      text: say`${process} is in reach of ${count(reachable, 'node')} that can pass the rumor on, but partners are picked at random.`,
       assumes: [partnerCount, mayAnswer],
     };
-  return { text: `${process} waits for a node that can pass the rumor on.`, needs };
+  return { text: say`${process} waits for a node that can pass the rumor on.`, needs };
 }

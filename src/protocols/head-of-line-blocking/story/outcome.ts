@@ -1,6 +1,7 @@
 /** How many resources a missing packet has blocked. */
 
-import { count, inMs, listOf } from '../../../core/base/words.ts';
+import { say } from '#say';
+import { count, inMs, listOf, separated } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, type Telling, type World } from '../../../core/sim/define.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
@@ -27,29 +28,29 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const times = loads
     .slice(0, 3)
     .flatMap(({ from, until, client }) =>
-      until === null ? [] : [`${inMs(until - from, 0)} over ${versionAt(world, client)}`],
+      until === null ? [] : [say`${inMs(until - from, 0)} over ${versionAt(world, client)}`],
     );
-  const loaded = `The page is loaded${times.length > 0 ? ` in ${listOf(times)}` : ''}.`;
-  if (worst.blocked === 0) return { ...end, text: `No packet had to wait for a missing one. ${loaded}` };
+  const loaded = say`The page is loaded${times.length > 0 ? say` in ${listOf(times)}` : ''}.`;
+  if (worst.blocked === 0) return { ...end, text: say`No packet had to wait for a missing one. ${loaded}` };
   // The counts would praise a browser that lost more time in another way. HTTP/1.1 is slower anyway.
   const timeOf = ({ from, until }: Waterfall) => (until ?? Infinity) - from;
   if (rest.some((one) => one.version !== 'http1' && one.blocked < worst.blocked && timeOf(one) > timeOf(worst)))
     return { ...end, text: loaded };
-  const blocks = `blocked ${count(worst.blocked, 'resource')}`;
-  const others = rest.slice(0, 2).map(({ client, blocked }) => `${blocked} over ${versionAt(world, client)}`);
+  const blocks = say`blocked ${count(worst.blocked, 'resource')}`;
+  const others = rest.slice(0, 2).map(({ client, blocked }) => say`${blocked} over ${versionAt(world, client)}`);
   // Browsers of one version have longer names, which leave less room.
   const isPlain = new Set(loads.map(({ version }) => version)).size === loads.length;
-  const reach = isPlain ? 'its whole TCP connection or QUIC stream' : 'later ones';
+  const reach = isPlain ? say`its whole TCP connection or QUIC stream` : 'later ones';
   const text =
     others.length === 0
-      ? `${REACH[worst.version]} That <fault>${blocks}</fault>.`
-      : `A missing packet holds up ${reach}. Over ${versionAt(world, worst.client)} that <fault>${blocks}</fault>, against ${others.join(' and ')}.`;
+      ? say`${REACH[worst.version]} That <fault>${blocks}</fault>.`
+      : say`A missing packet holds up ${reach}. Over ${versionAt(world, worst.client)} that <fault>${blocks}</fault>, against ${separated(others, ' and ')}.`;
   return {
     ...end,
     text,
-    safe: worst.until === null ? undefined : `A missing packet ${blocks}.`,
+    safe: worst.until === null ? undefined : say`A missing packet ${blocks}.`,
     assumes: [streamOf, mayUse],
-    plain: `The page is loaded. ${worst.client} had to hold back packets of ${count(worst.blocked, 'resource')}.`,
+    plain: say`The page is loaded. ${worst.client} had to hold back packets of ${count(worst.blocked, 'resource')}.`,
   };
 }
 
@@ -64,14 +65,13 @@ function ofDamage({ rows, client }: Waterfall, { verdicts, trace }: EndedRun): T
   const isBroken = (id: string) => verdicts.some(({ claim, holds }) => claim === id && holds === false);
   const short = rows.filter((row) => row.complete !== null && piecesOf(row) < row.packets.length).length;
   if (isBroken('whole') && short > 0) {
-    const fault = `calls ${count(short, 'resource')} complete`;
-    const text = `Some packets arrive twice, and ${client} counts both copies. So it <fault>${fault}</fault> while pieces are still missing.`;
+    const text = say`Some packets arrive twice, and ${client} counts both copies. So it <fault>calls ${count(short, 'resource')} complete</fault> while pieces are still missing.`;
     return { title: 'Pieces are missing', text };
   }
   const stuck = rows.filter(({ packets }) => packets.some(({ used, waitsFor }) => used === null && waitsFor !== null));
   if (!isBroken('page-loads') || stuck.length === 0 || stepsIn('declare-lost', trace).length > 0) return undefined;
-  const fault = `${count(stuck.length, 'resource')} ${stuck.length === 1 ? 'stays' : 'stay'} blocked`;
-  const text = `A lost packet is never sent again. The packets behind it wait in vain, so <fault>${fault}</fault> at ${client}. The page is not loaded.`;
-  const plain = `The page is not loaded: ${fault} at ${client}.`;
+  const fault = say`${count(stuck.length, 'resource')} ${stuck.length === 1 ? 'stays' : 'stay'} blocked`;
+  const text = say`A lost packet is never sent again. The packets behind it wait in vain, so <fault>${fault}</fault> at ${client}. The page is not loaded.`;
+  const plain = say`The page is not loaded: ${fault} at ${client}.`;
   return { title: 'The page does not load', text, assumes: [mayUse], plain };
 }

@@ -1,5 +1,6 @@
 /** Sentences and measures for pipelined requests and for a slow response. */
 
+import { say } from '#say';
 import { meanOf } from '../../../core/base/mean.ts';
 import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
 import {
@@ -23,20 +24,20 @@ import { versionAt, wayOf } from './browser-names.ts';
 import { latestPage, type Waterfall } from './waterfall.ts';
 
 const focus = { chain: 1, effects: false };
-const UNNAMED = 'An HTTP/1.1 response does not name its request.';
+const UNNAMED = say`An HTTP/1.1 response does not name its request.`;
 
 export function ofPreparing({ who, detail: { client, resource, behind }, world }: AtStep<Slow>): Telling | undefined {
   const state = stateIn(browser, world(), client);
   if (state === undefined) return undefined;
-  const slow = `${who} is slow to prepare resource ${resource}.`;
+  const slow = say`${who} is slow to prepare resource ${resource}.`;
   if (behind.length === 0) {
     const reach =
       state.version === 'http1'
-        ? 'The request occupies its connection meanwhile.'
-        : 'Other responses can pass it on the same connection.';
-    return { title: 'A slow response', text: `${versionAt(world(), client)}: ${slow} ${reach}`, focus };
+        ? say`The request occupies its connection meanwhile.`
+        : say`Other responses can pass it on the same connection.`;
+    return { title: 'A slow response', text: say`${versionAt(world(), client)}: ${slow} ${reach}`, focus };
   }
-  const text = `${slow} A pipeline keeps the order of the requests, so <fault>${count(behind.length, 'response')} must wait behind it</fault>.`;
+  const text = say`${slow} A pipeline keeps the order of the requests, so <fault>${count(behind.length, 'response')} must wait behind it</fault>.`;
   return {
     title: 'The pipeline is blocked',
     text,
@@ -48,12 +49,12 @@ export function ofPreparing({ who, detail: { client, resource, behind }, world }
 }
 
 export function ofReady({ who, detail: { resource, behind } }: AtStep<Slow>): Telling {
-  const ready = `${who} has resource ${resource} ready.`;
+  const ready = say`${who} has resource ${resource} ready.`;
   const told = { title: 'The slow response is ready', text: ready, focus };
   if (behind.length === 0) return told;
   return {
     ...told,
-    text: `${ready} Until now it has <fault>blocked ${count(behind.length, 'finished response')}</fault>.`,
+    text: say`${ready} Until now it has <fault>blocked ${count(behind.length, 'finished response')}</fault>.`,
     assumes: [mayRespond],
     plain: ready,
     weight: 'key',
@@ -61,7 +62,7 @@ export function ofReady({ who, detail: { resource, behind } }: AtStep<Slow>): Te
 }
 
 export function ofMixUp({ who, detail: { resource, awaited } }: AtStep<MixUp>): Telling {
-  const text = `${UNNAMED} So ${who} takes data of resource ${resource} for resource ${awaited}, which it asked for earlier.`;
+  const text = say`${UNNAMED} So ${who} takes data of resource ${resource} for resource ${awaited}, which it asked for earlier.`;
   return { title: 'Responses are mixed up', text, weight: 'harm', focus };
 }
 
@@ -70,7 +71,7 @@ export function mixUpOutcome({ trace }: EndedRun): Telling | undefined {
   if (length === 0) return undefined;
   return {
     title: 'Responses are mixed up',
-    text: `${UNNAMED} <fault>${count(length, 'response')} came out of turn</fault>, and went to the wrong request.`,
+    text: say`${UNNAMED} <fault>${count(length, 'response')} came out of turn</fault>, and went to the wrong request.`,
   };
 }
 
@@ -80,13 +81,13 @@ export function slowOutcome(loads: readonly (Waterfall & { readonly state: Brows
     return undefined;
   const times = loads
     .slice(0, 3)
-    .map((page) => `${inMs(Math.max(...timesOfOthers(page)), 0)} over ${wayOf(page.state)}`);
+    .map((page) => say`${inMs(Math.max(...timesOfOthers(page)), 0)} over ${wayOf(page.state)}`);
   const blocked = Math.max(...loads.map(({ slow }) => slow?.behind.length ?? 0));
   const text = joined([
     blocked > 0
-      ? `One slow response <fault>blocked ${count(blocked, 'response')}</fault> in its pipeline.`
-      : `Resource ${SLOW_RESOURCE} was slow.`,
-    `The others were complete after ${listOf(times)}.`,
+      ? say`One slow response <fault>blocked ${count(blocked, 'response')}</fault> in its pipeline.`
+      : say`Resource ${SLOW_RESOURCE} was slow.`,
+    say`The others were complete after ${listOf(times)}.`,
   ]);
   return { result: 'fine', title: 'The page is loaded', isKey: true, text };
 }

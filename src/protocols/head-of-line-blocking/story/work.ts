@@ -1,5 +1,6 @@
 /** What HTTP is for: each page that a browser asks for is loaded. */
 
+import { say, type Words } from '#say';
 import { count, joined, kebabCase } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -31,9 +32,9 @@ export function work(_world: World, run: EndedRun): readonly Work[] {
   return [{ id: 'pages', jobs, tell: tellPages, wait: LOAD_TIME }];
 }
 
-function tellPages({ planned, done }: Tally): string {
+function tellPages({ planned, done }: Tally): Words {
   const told = done === planned ? done : planned - done;
-  return `${shareOf(told, planned, 'page')} ${told === 1 ? 'is' : 'are'} ${done === planned ? '' : 'not '}loaded.`;
+  return say`${shareOf(told, planned, 'page')} ${told === 1 ? 'is' : 'are'} ${done === planned ? '' : 'not '}loaded.`;
 }
 
 export function measures(world: World, run: EndedRun): readonly Measure[] {
@@ -57,7 +58,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const { inFlight = [] } = stateIn(server, world, process) ?? {};
   if (inFlight.length > 0)
     return {
-      text: `${process} waits for ${count(inFlight.length, 'acknowledgement')}.`,
+      text: say`${process} waits for ${count(inFlight.length, 'acknowledgement')}.`,
       needs: inFlight.map(({ client }) => client),
     };
   const state = stateIn(browser, world, process);
@@ -65,16 +66,16 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
     return undefined;
   const { complete, resources, incarnation } = state;
   const awaited =
-    complete.length === 0 ? 'the document' : `${resources + 1 - complete.length} of ${resources + 1} resources`;
+    complete.length === 0 ? 'the document' : say`${resources + 1 - complete.length} of ${resources + 1} resources`;
   const isForgotten = incarnation !== null && incarnation !== stateIn(server, world, state.server)?.incarnation;
   const slow = stateIn(server, world, state.server)?.pending.find(
     ({ client, isReady }) => client === process && !isReady,
   );
   return {
     text: joined([
-      `${process} waits for ${awaited}.`,
-      slow && `${state.server} does not have resource ${slow.resource} ready.`,
-      isForgotten && `${state.server} has crashed and forgotten the connection.`,
+      say`${process} waits for ${awaited}.`,
+      slow && say`${state.server} does not have resource ${slow.resource} ready.`,
+      isForgotten && say`${state.server} has crashed and forgotten the connection.`,
     ]),
     needs: [state.server],
   };

@@ -1,4 +1,5 @@
 /** An anomaly in its clients' terms, with the statements that caused it. */
+import { say, type Words } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import type { Anomaly, Transaction } from '../../../core/check/transactions/transaction.ts';
 import type { MessageQuery, ProcessId } from '../../../core/sim/define.ts';
@@ -28,13 +29,13 @@ export function accessOf(txn: Transaction | undefined, op: 'read' | 'write', key
   return access?.op === 'read-list' ? undefined : access;
 }
 
-export function explanationOf(anomaly: Anomaly): string {
+export function explanationOf(anomaly: Anomaly): Words {
   const names = listOf(anomaly.transactions.map(({ name }) => name));
-  return `${causeOf(anomaly) ?? `No serial order of ${names} gives this result`}: <fault>${anomalyText(anomaly.name)}</fault>.`;
+  return say`${causeOf(anomaly) ?? say`No serial order of ${names} gives this result`}: <fault>${anomalyText(anomaly.name)}</fault>.`;
 }
 
 /** Only a cycle of two transactions has a short cause. */
-function causeOf({ name, transactions, dependencies }: Anomaly): string | undefined {
+function causeOf({ name, transactions, dependencies }: Anomaly): Words | undefined {
   const missed = dependencies.find(({ kind }) => kind === 'read-write');
   const back = dependencies.find((one) => one !== missed);
   if (transactions.length !== 2 || missed === undefined || back === undefined) return undefined;
@@ -43,16 +44,16 @@ function causeOf({ name, transactions, dependencies }: Anomaly): string | undefi
   const write = accessOf(transactions[missed.to], 'write', missed.key);
   if (write === undefined) return undefined;
   if (back.kind === 'read-write')
-    return `${listOf([reader, writer].sort())} each checked first, but missed the other’s write`;
+    return say`${listOf([reader, writer].sort())} each checked first, but missed the other’s write`;
   const read = accessOf(transactions[missed.from], 'read', missed.key);
   const own = accessOf(transactions[missed.from], 'write', missed.key);
   if (name === 'lost update' && read && own)
-    return `${reader} read ${itemText(read)} and missed ${writer}’s change, then overwrote it with ${itemText(own)}`;
-  if (name === 'lost update') return `${reader} overwrote ${writer}’s ${itemText(write)} without building on it`;
-  if (name === 'phantom') return `${writer}’s ${itemText(write)} changed which rows match ${reader}’s search`;
+    return say`${reader} read ${itemText(read)} and missed ${writer}’s change, then overwrote it with ${itemText(own)}`;
+  if (name === 'lost update') return say`${reader} overwrote ${writer}’s ${itemText(write)} without building on it`;
+  if (name === 'phantom') return say`${writer}’s ${itemText(write)} changed which rows match ${reader}’s search`;
   const seen = accessOf(transactions[missed.to], 'write', back.key);
   return name === 'read skew' && back.kind === 'write-read' && seen !== undefined
-    ? `${reader} saw ${writer}’s ${itemText(seen)}, but missed ${itemText(write)} from the same transaction`
+    ? say`${reader} saw ${writer}’s ${itemText(seen)}, but missed ${itemText(write)} from the same transaction`
     : undefined;
 }
 
@@ -81,8 +82,4 @@ export function messagesOf({ transactions, dependencies }: Anomaly): readonly Me
         : rows.some((row) => row.key === key && row.value === written) !== isMissed);
     return [{ type: 'Result', where }, write(writer)];
   });
-}
-
-export function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

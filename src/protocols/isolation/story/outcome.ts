@@ -1,6 +1,7 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
-import { count, joined, listOf, untagged } from '../../../core/base/words.ts';
+import { say, uncoloured, type Words } from '#say';
+import { count, joined, listOf } from '../../../core/base/words.ts';
 import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
 import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
@@ -12,7 +13,7 @@ import { anomalyText } from '../claims/claims.ts';
 import { explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
 import { allowance, areUnused, riskOf } from './risk.ts';
 
-const NOBODY = 'Nobody is on call';
+const NOBODY = say`Nobody is on call`;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const [store] = statesIn(database, world);
@@ -20,13 +21,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (lost !== undefined) return lost;
   if (store === undefined || store.begun === 0) return { text: 'No transaction has begun.', result: 'open' };
   const isBroken = run.verdicts.some(({ holds }) => holds === false);
-  const allowed = (text: string, name: string, damage: string) => {
-    const risk = isBroken ? undefined : { text: `${allowance(store.level, name)}.`, damage };
+  const allowed = (text: Words, name: string, damage: string) => {
+    const risk = isBroken ? undefined : { text: say`${allowance(store.level, name)}.`, damage };
     return { result: 'allowed', text: joined([text, risk?.text]), risk } as const;
   };
   const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
   if (dirty !== undefined) {
-    const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: <fault>a dirty read</fault>.`;
+    const text = say`${dirty.client} read ${itemText(dirty)}, which was not committed: <fault>a dirty read</fault>.`;
     return { ...allowed(text, 'dirty reads', 'dirty-read'), title: 'A dirty read' };
   }
   const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
@@ -45,7 +46,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const explanation = explanationOf(anomaly);
   return {
     ...allowed(
-      isNobodyLeft ? `<fault>${NOBODY}</fault>. ${untagged(explanation)}` : explanation,
+      isNobodyLeft ? say`<fault>${NOBODY}</fault>. ${uncoloured(explanation)}` : explanation,
       anomalyText(anomaly.name),
       'cycle',
     ),
@@ -60,7 +61,7 @@ export function lostData(run: RunSoFar): OutcomeTelling | undefined {
   const wipe = wipedAt(run, id);
   const hadData = run.scenario.initial[id] !== undefined || stepsIn('begin', run.trace).some(({ at }) => at < wipe);
   return wipe >= 0 && hadData
-    ? { result: 'allowed', text: `${id} lost its disk, and with it all that it had stored.` }
+    ? { result: 'allowed', text: say`${id} lost its disk, and with it all that it had stored.` }
     : undefined;
 }
 
@@ -75,24 +76,25 @@ function withoutAnomaly(store: Store, { trace }: RunSoFar): OutcomeTelling {
   const { committed, open, begun } = store;
   const doctors = onCall(store);
   if (doctors?.length === 0) {
-    const text = `<fault>${NOBODY}</fault>, although no anomaly was found. Isolation cannot keep a rule that a transaction does not check.`;
+    const text = say`<fault>${NOBODY}</fault>, although no anomaly was found. Isolation cannot keep a rule that a transaction does not check.`;
     return { text, title: NOBODY, result: 'allowed' };
   }
   if (open.length > 0)
     return {
-      text: `${open.length > 2 ? `${open.length} clients` : listOf(open.map(({ client }) => client))} still ${open.length === 1 ? 'has' : 'have'} an open transaction. No anomaly was found so far.`,
+      text: say`${open.length > 2 ? say`${open.length} clients` : listOf(open.map(({ client }) => client))} still ${open.length === 1 ? 'has' : 'have'} an open transaction. No anomaly was found so far.`,
       result: 'open',
     };
   const aborted = begun - committed.length;
   const reasons = new Set(stepsIn('decide', trace).flatMap(({ detail }) => detail.reason ?? []));
   const [reason] = reasons;
   const why = reason !== undefined && reasons.size === 1 ? ` (${REASONS[reason]})` : '';
-  const endings = `${count(committed.length, 'transaction')} committed${aborted > 0 ? ` and ${aborted} aborted${why}` : ''}`;
-  const settled = doctors && `${count(doctors.length, 'doctor')} ${doctors.length === 1 ? 'is' : 'are'} still on call`;
+  const endings = say`${count(committed.length, 'transaction')} committed${aborted > 0 ? say` and ${aborted} aborted${why}` : ''}`;
+  const settled =
+    doctors && say`${count(doctors.length, 'doctor')} ${doctors.length === 1 ? 'is' : 'are'} still on call`;
   return {
     text: settled
-      ? `<settled>${settled}</settled>. ${endings}. No anomaly was found.`
-      : `${endings}. <settled>No anomaly</settled> was found.`,
+      ? say`<settled>${settled}</settled>. ${endings}. No anomaly was found.`
+      : say`${endings}. <settled>No anomaly</settled> was found.`,
     result: 'fine',
   };
 }

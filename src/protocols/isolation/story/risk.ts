@@ -1,10 +1,12 @@
 /** The anomaly that a weak level allows between the transactions of a run, had they overlapped otherwise. */
+
+import { say, type Words } from '#say';
 import { own } from '../../../core/base/own.ts';
+import { capitalized } from '../../../core/base/words.ts';
 import type { AnomalyName } from '../../../core/check/transactions/transaction.ts';
 import type { Risk, Trace } from '../../../core/sim/define.ts';
 import { LEVEL_TITLES, type Level } from '../algorithm/options.ts';
 import { anomalyText } from '../claims/claims.ts';
-import { capitalized } from './explain.ts';
 import { longCycleAmong } from './long-cycle.ts';
 import { meets, type Plan, plansIn, readsFrom, writeSame } from './plans.ts';
 
@@ -20,8 +22,8 @@ export function areUnused(flaws: readonly string[], level: Level): boolean {
   return flaws.every((flaw) => own(MATTERS, flaw)?.(level) === false);
 }
 
-export function allowance(level: Level, damage: string): string {
-  return `${capitalized(LEVEL_TITLES[level])} allows ${damage}`;
+export function allowance(level: Level, damage: Words): Words {
+  return say`${capitalized(LEVEL_TITLES[level])} allows ${damage}`;
 }
 
 export function riskOf(level: Level, trace: Trace): Risk | undefined {
@@ -30,14 +32,14 @@ export function riskOf(level: Level, trace: Trace): Risk | undefined {
   const plans = plansIn(trace);
   const pairs = plans.flatMap((a) => plans.flatMap((b) => (a.client === b.client ? [] : [[a, b] as const])));
   const [name] = pairs.flatMap(([a, b]) => (a.commits && b.commits && anomalyOf(a, b, hasSnapshots)) || []);
-  if (name) return { text: `${allowance(level, anomalyText(name))} if two transactions overlap.`, damage: 'cycle' };
+  if (name) return { text: say`${allowance(level, anomalyText(name))} if two transactions overlap.`, damage: 'cycle' };
   const cycle = longCycleAmong(plans, hasSnapshots);
   if (cycle) {
-    const when = `if a transaction of ${cycle.pivot.client} overlaps ${cycle.others} others`;
-    return { text: `${allowance(level, anomalyText(cycle.name))} ${when}.`, damage: 'cycle' };
+    const when = say`if a transaction of ${cycle.pivot.client} overlaps ${cycle.others} others`;
+    return { text: say`${allowance(level, anomalyText(cycle.name))} ${when}.`, damage: 'cycle' };
   }
   if (level !== 'read-uncommitted' || !pairs.some(([a, b]) => readsFrom(a, b))) return undefined;
-  return { text: `${allowance(level, 'a dirty read')} between a write and its commit.`, damage: 'dirty-read' };
+  return { text: say`${allowance(level, say`a dirty read`)} between a write and its commit.`, damage: 'dirty-read' };
 }
 
 /** `a` can miss a write of `b`, and yet have to come after `b`. */

@@ -1,6 +1,7 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
 
-import { count, joined, listOf } from '../../../core/base/words.ts';
+import { say } from '#say';
+import { capitalized, count, joined, listOf } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
@@ -22,7 +23,7 @@ import { updatesSnapshot } from '../algorithm/plan.ts';
 import { type Store, versionAt, writeOf } from '../algorithm/state.ts';
 import { database, detectsDeadlocks } from '../algorithm/store.ts';
 import { anomalyAt } from '../claims/anomalies.ts';
-import { capitalized, explanationOf, messagesOf, writesOf } from './explain.ts';
+import { explanationOf, messagesOf, writesOf } from './explain.ts';
 
 type At<Name extends keyof typeof steps> = AtStep<Parameters<(typeof steps)[Name]>[1]>;
 
@@ -33,7 +34,7 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     read: withStore(ofRead),
     search: ({ who, detail }) => ({
-      text: `${steps.search(who, detail)}.`,
+      text: say`${steps.search(who, detail)}.`,
       title: `${detail.client} finds ${count(detail.rows.length, 'row')}`,
       despite,
       focus: { chain: 1, key: 'Result' },
@@ -52,28 +53,28 @@ function withStore<When extends Occasion>(teller: (at: When, store: Store) => Te
 function ofCrash({ who, world }: Occasion, store: Store): Telling | undefined {
   const txn = store.open.find(({ client }) => client === who);
   if (!txn || withStatus(world(), 'crashed', [who]).length === 0) return undefined;
-  const locks = locksOf(store, txn).length > 0 ? ' and keeps its locks' : '';
-  const text = `<fault>${who} crashes</fault> during T${txn.id}. The database is not told, so the transaction stays open${locks}.`;
+  const locks = locksOf(store, txn).length > 0 ? say` and keeps its locks` : '';
+  const text = say`<fault>${who} crashes</fault> during T${txn.id}. The database is not told, so the transaction stays open${locks}.`;
   return { text };
 }
 
 function ofRead({ detail: read }: At<'read'>, store: Store): Telling {
   const { client, txn, key } = read;
-  const now = `${client} reads ${itemText(read)}`;
+  const now = say`${client} reads ${itemText(read)}`;
   const usual = { title: now, despite, focus: { chain: 1, key: 'Result' } };
   const writer = store.open.find((one) => one.id !== txn && writeOf(one, key) !== undefined)?.client;
   if (read.dirty)
     return {
-      text: `${now}, which ${writer ?? `T${read.writer}`} has not committed: <fault>a dirty read</fault>.`,
+      text: say`${now}, which ${writer ?? `T${read.writer}`} has not committed: <fault>a dirty read</fault>.`,
       title: now,
       weight: 'harm',
       focus: { ...usual.focus, also: [writesOf(writer ?? [], key)], fault: { type: 'Result', to: client } },
     };
-  if (read.writer === txn) return { ...usual, text: `<now>${now}</now>, which the same transaction wrote.` };
+  if (read.writer === txn) return { ...usual, text: say`<now>${now}</now>, which the same transaction wrote.` };
   if (versionAt(store, key).writer !== read.writer)
-    return { ...usual, text: `<now>${now}</now> from the snapshot of T${txn}, although a newer version exists.` };
-  const hidden = writer === undefined ? '' : ` ${writer}’s write is not committed, so it is hidden.`;
-  return { ...usual, text: `<now>${now}</now> in transaction T${txn}.${hidden}` };
+    return { ...usual, text: say`<now>${now}</now> from the snapshot of T${txn}, although a newer version exists.` };
+  const hidden = writer === undefined ? '' : say` ${writer}’s write is not committed, so it is hidden.`;
+  return { ...usual, text: say`<now>${now}</now> in transaction T${txn}.${hidden}` };
 }
 
 function ofWrite({ event, who, detail, past }: At<'write'>): Telling {
@@ -82,18 +83,18 @@ function ofWrite({ event, who, detail, past }: At<'write'>): Telling {
   // A write that has waited for a lock runs in the same handler as the commit that frees it.
   const end = lastStep('decide', past);
   const wasFreed = end?.detail.outcome === 'commit' && past.cause(end.id) === event.cause;
-  const freed = wasFreed ? `${end.detail.client} commits and releases the lock. ` : '';
-  return { text: `${freed}<now>${now}</now>. The write is not committed yet.`, title: now, despite, focus };
+  const freed = wasFreed ? say`${end.detail.client} commits and releases the lock. ` : '';
+  return { text: say`${freed}<now>${now}</now>. The write is not committed yet.`, title: now, despite, focus };
 }
 
 function ofWait({ detail, decided }: At<'wait'>, store: Store): Telling {
   const { client, key } = detail;
-  const text = `${client} <now>waits for the lock on ${short(key)}</now>, held by ${listOf(detail.holders)}.`;
+  const text = say`${client} <now>waits for the lock on ${short(key)}</now>, held by ${listOf(detail.holders)}.`;
   const stuck = deadlocked(store).map((one) => one.client);
   if (!stuck.includes(client)) return { text, title: `${client} waits`, despite, focus: { chain: 1 } };
-  const ignored = decided(detectsDeadlocks)?.departs ? ' The database does not look for it.' : '';
+  const ignored = decided(detectsDeadlocks)?.departs ? say` The database does not look for it.` : '';
   return {
-    text: `${text} ${listOf(stuck)} now wait for each other: <fault>a deadlock</fault>.${ignored}`,
+    text: say`${text} ${listOf(stuck)} now wait for each other: <fault>a deadlock</fault>.${ignored}`,
     title: 'Deadlock',
     despite,
     weight: 'harm',
@@ -108,19 +109,19 @@ function ofCommit({ detail: { client, txn }, past }: At<'decide'>, store: Store)
   const anomaly = own && anomalyAt(store, own.commit);
   if (anomaly !== undefined)
     return {
-      text: `${explanationOf(anomaly)} Yet ${client} commits.`,
+      text: say`${explanationOf(anomaly)} Yet ${client} commits.`,
       title: capitalized(anomaly.name),
       despite,
       weight: 'harm',
       focus: { chain: anomaly.transactions.length > 2 ? 1 : 0, effects: false, also: messagesOf(anomaly) },
     };
-  const settled = `${client} commits T${txn}`;
+  const settled = say`${client} commits T${txn}`;
   const writes = own?.writes ?? [];
   const text = joined([
-    `<settled>${settled}</settled>.`,
+    say`<settled>${settled}</settled>.`,
     writes.length > 0 &&
-      `That makes ${writes.length > 2 ? 'its writes' : listOf(writes.map(itemText))} visible to new transactions.`,
-    isDownAtEnd(past, client) && `${client} sent this before crashing.`,
+      say`That makes ${writes.length > 2 ? 'its writes' : listOf(writes.map(itemText))} visible to new transactions.`,
+    isDownAtEnd(past, client) && say`${client} sent this before crashing.`,
   ]);
   return {
     text,
@@ -160,21 +161,22 @@ function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {
   if (triggerOf(past, event.id)?.kind === 'restart') {
     const ends = stepsIn('decide', past, { since: event.at }).filter(({ id }) => past.cause(id) === event.cause);
     const open = listOf(ends.map((end) => `${end.detail.client}’s T${end.detail.txn}`));
-    const text = `Recovery rolls back what was open at the crash: ${open}.`;
+    const text = say`Recovery rolls back what was open at the crash: ${open}.`;
     return { text, title: 'Recovery rolls back', weight: 'key', focus: { chain: 0 } };
   }
   const fault = reason === 'requested' ? 'rolls back' : 'is aborted';
-  const ending = `${detail.client}’s transaction T${detail.txn} <fault><fault>${fault}</fault></fault>.`;
+  const ending = say`${detail.client}’s transaction T${detail.txn} <fault>${fault}</fault>.`;
   const stale = reason === 'stale-read' || reason === 'serialization-failure' ? staleRead(at, store) : undefined;
-  const risk = reason === 'stale-read' ? 'The check at commit finds that' : 'Committing both could cause an anomaly';
+  const risk =
+    reason === 'stale-read' ? say`The check at commit finds that` : say`Committing both could cause an anomaly`;
   const answer = { type: 'Result', to: detail.client };
   const also = [...(stale?.messages ?? []), answer];
   const unmet = reason === 'not-met' ? lastStep('read', past, (one) => one.detail.txn === detail.txn) : undefined;
   const cause = unmet
-    ? `${detail.client} reads ${itemText(unmet.detail)}. That is not the required value`
-    : stale && `${stale.text} ${risk}`;
+    ? say`${detail.client} reads ${itemText(unmet.detail)}. That is not the required value`
+    : stale && say`${stale.text} ${risk}`;
   return {
-    text: cause ? `${cause}, so ${ending}` : `${ending} ${WHY[reason]}`,
+    text: cause ? say`${cause}, so ${ending}` : say`${ending} ${WHY[reason]}`,
     plain: ending,
     title: TITLES[reason] ? `${detail.client} aborted: ${TITLES[reason]}` : `${detail.client} ${fault}`,
     weight: 'key',
@@ -201,7 +203,7 @@ function staleRead({ detail: { client, txn }, past }: At<'decide'>, store: Store
   const where = (reply: Reply): boolean =>
     reply.txn === txn && reply.item?.key === key && reply.item.value === read.value;
   return {
-    text: `${client} read ${itemText(read)}, but ${writer} has committed ${itemText({ key, value })}.`,
+    text: say`${client} read ${itemText(read)}, but ${writer} has committed ${itemText({ key, value })}.`,
     messages: [{ type: 'Result', where }, writesOf(writer, key)],
   };
 }

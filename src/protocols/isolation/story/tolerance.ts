@@ -1,4 +1,5 @@
 /** Statements are numbered, and only a commit survives a crash. */
+import { say } from '#say';
 import {
   eventsOfKind,
   type Fault,
@@ -40,6 +41,6 @@ function ofMessage({ kind }: Fault, { trace, hit: [send] }: FaultedRun): Why {
   return (
     kind === 'drop' &&
     reply !== undefined &&
-    harmful(`The database repeats an answer only when ${client} times out and asks again.`)
+    harmful(say`The database repeats an answer only when ${client} times out and asks again.`)
   );
 }

@@ -1,5 +1,6 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
+import { say } from '#say';
 import { abridged, count } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -37,7 +38,7 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
     const txn = interrupted.get(`${job.process} ${job.until}`);
     return txn === undefined
       ? { ...job, status: 'done' }
-      : { ...job, reason: `${job.process}’s transaction T${txn} was interrupted and rolled back.` };
+      : { ...job, reason: say`${job.process}’s transaction T${txn} was interrupted and rolled back.` };
   });
   const verbs = { done: 'got an answer', refused: 'failed on a lost connection' };
   const wait = 'The wait for one statement';
@@ -64,7 +65,7 @@ function transactionWork({ trace }: RunSoFar): Work {
     const begin = begins.get(detail.txn);
     if (detail.outcome === 'commit') jobs.push({ process: detail.client, from: at, status: 'done' });
     if (!begin || begin.id < lastCommit || !CONFLICTS.includes(detail.reason)) continue;
-    const reason = `Nobody committed while ${detail.client}’s T${detail.txn} ran.`;
+    const reason = say`Nobody committed while ${detail.client}’s T${detail.txn} ran.`;
     jobs.push({ process: detail.client, from: begin.at, until: at, status: 'refused', reason });
   }
   return {
@@ -72,8 +73,8 @@ function transactionWork({ trace }: RunSoFar): Work {
     jobs,
     tell: ({ done, refused }) =>
       refused === 0
-        ? `${shareOf(done, trace.steps('begin').length, 'transaction')} committed.`
-        : `${lastCommit < 0 ? 'Nothing committed: the' : 'The'} database aborted ${count(refused, 'transaction')} without a conflict.`,
+        ? say`${shareOf(done, trace.steps('begin').length, 'transaction')} committed.`
+        : say`${lastCommit < 0 ? 'Nothing committed: the' : 'The'} database aborted ${count(refused, 'transaction')} without a conflict.`,
     wait: 'The time for one transaction',
   };
 }
@@ -101,6 +102,6 @@ export function waitsFor(who: ProcessId, world: World, { scenario: { processes }
   const waiter = store.waiting.find(({ client }) => client === who);
   const [lock] = waiter ? obstaclesOf(store, waiter) : [];
   return lock && via
-    ? { text: `${who} waits for the lock on ${short(lock.key)}, held by ${lock.holder}.`, needs: [lock.holder], via }
-    : { text: `${who} waits for the answer to “${statementText(statementOf(request))}”.`, needs: processes };
+    ? { text: say`${who} waits for the lock on ${short(lock.key)}, held by ${lock.holder}.`, needs: [lock.holder], via }
+    : { text: say`${who} waits for the answer to “${statementText(statementOf(request))}”.`, needs: processes };
 }

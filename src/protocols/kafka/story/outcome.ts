@@ -1,5 +1,6 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -57,20 +58,20 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   if (gone.length > 0) {
     const loss =
       new Set(gone.map(({ value }) => value)).size === 1
-        ? `Record ${namesOf(gone)} was acknowledged and is lost.`
-        : `Records ${namesOf(gone)} were acknowledged and are lost.`;
+        ? say`Record ${namesOf(gone)} was acknowledged and is lost.`
+        : say`Records ${namesOf(gone)} were acknowledged and are lost.`;
     const [reason, risk] = whyLost(leader, gone, world, run);
     return harm('Acked, but lost', loss, reason, risk);
   }
   const vanished = namesOf(isLeading ? missingFrom(leader, exposedRecords('serve', trace)) : []);
   if (vanished)
-    return harm('Read, but lost', `The log has lost ${vanished}.`, 'A leader had already sent that to a consumer.');
+    return harm('Read, but lost', say`The log has lost ${vanished}.`, 'A leader had already sent that to a consumer.');
   const safe = 'No acknowledged record is lost.';
   const elsewhere = namesOf(missingFrom(leader, exposedRecords('acknowledge', trace)));
   if (elsewhere)
     return {
       result: 'open',
-      text: `The last leader, ${leader.settings.id}, lacks ${elsewhere}, and no other broker has taken over.`,
+      text: say`The last leader, ${leader.settings.id}, lacks ${elsewhere}, and no other broker has taken over.`,
       safe,
     };
   const records = leader.log.slice(0);
@@ -85,12 +86,13 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   if (leader.settings.options.acks === '0' && dropped && isLeading && !isPaused)
     return harm(
       'Lost unnoticed',
-      `The log lacks ${dropped}.`,
+      say`The log lacks ${dropped}.`,
       joined([tellWhereLost(missed[0], trace), RISKS.acks0.text]),
       RISKS.acks0,
     );
   const waiting = [...records.slice(leader.highWatermark), ...absent];
-  if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
+  if (waiting.length > 0)
+    return { result: 'open', text: say`The run ends with ${namesOf(waiting)} not committed.`, safe };
   if (records.length === 0) return { result: 'open', text: 'No record was produced.' };
   // An old leader's copy of a retried record has an old epoch, and will be truncated.
   const copies = survivingLogs(world).filter(({ log }) => {
@@ -99,9 +101,8 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   });
   const holders = copies.map(({ settings }) => settings.id);
   const down = withStatus(world, 'crashed', holders).length;
-  const ofThem = down > 0 ? `, of which ${down} ${down === 1 ? 'is' : 'are'} down` : '';
-  const settled = `Every record is committed, on ${count(copies.length, 'broker')}${ofThem}.`;
-  const text = `<settled>${settled}</settled> ${tellTimelyCopy(leader, run) ?? 'None is lost or doubled.'}`;
+  const ofThem = down > 0 ? say`, of which ${down} ${down === 1 ? 'is' : 'are'} down` : '';
+  const text = say`<settled>Every record is committed, on ${count(copies.length, 'broker')}${ofThem}.</settled> ${tellTimelyCopy(leader, run) ?? say`None is lost or doubled.`}`;
   return {
     result: 'fine',
     title: 'Nothing is lost',
@@ -111,7 +112,7 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   };
 }
 
-function tellWhereLost(record: { readonly send: EventId; readonly value: string } | undefined, trace: Trace): string {
+function tellWhereLost(record: { readonly send: EventId; readonly value: string } | undefined, trace: Trace): Words {
   if (record === undefined) return '';
   const { send, value } = record;
   const { from, to } = endsOf(trace, send);
@@ -122,37 +123,39 @@ function tellWhereLost(record: { readonly send: EventId; readonly value: string 
       ({ id, detail }) => id > send && detail.values.includes(value),
     );
     return isAppended
-      ? `${to} had appended ${value}, but that copy did not last.`
-      : `${to} got ${value}, but did not append it.`;
+      ? say`${to} had appended ${value}, but that copy did not last.`
+      : say`${to} got ${value}, but did not append it.`;
   }
   if (loss === undefined) return '';
-  if (trace.word(loss) === 'crashed') return `Record ${value} was lost in a crash, on the way from ${from} to ${to}.`;
-  return `Record ${value} was lost on the ${trace.word(loss) === 'cut' ? 'cut link' : 'way'} from ${from} to ${to}.`;
+  if (trace.word(loss) === 'crashed')
+    return say`Record ${value} was lost in a crash, on the way from ${from} to ${to}.`;
+  return say`Record ${value} was lost on the ${trace.word(loss) === 'cut' ? 'cut link' : 'way'} from ${from} to ${to}.`;
 }
 
-function ofDuplicates(names: string, { settings }: Replica): OutcomeTelling {
+function ofDuplicates(names: Words, { settings }: Replica): OutcomeTelling {
   // With acks=0 nobody retries, so the network has made the copy.
   const risk = settings.isIdempotent || settings.options.acks === '0' ? undefined : RISKS.retry;
   const reason = risk?.text ?? 'With idempotence off, Kafka allows that.';
-  return harm('A duplicate', `The log has more than one copy of ${names}.`, reason, risk);
+  return harm('A duplicate', say`The log has more than one copy of ${names}.`, reason, risk);
 }
 
 /** Why a change of leader has lost nothing although acks=1 waits for no follower. */
-function tellTimelyCopy({ settings: { id, options } }: Replica, { trace, matches }: EndedRun): string | undefined {
+function tellTimelyCopy({ settings: { id, options } }: Replica, { trace, matches }: EndedRun): Words | undefined {
   const former = lastStep('acknowledge', trace, ({ process }) => process !== id)?.process;
   if (options.acks !== '1' || !former || matches.some(({ situation }) => situation === 'acknowledged-lost'))
     return undefined;
-  return `${id} had copied all that ${former} acknowledged before it took over.`;
+  return say`${id} had copied all that ${former} acknowledged before it took over.`;
 }
 
-function harm(title: string | undefined, fault: string, reason: string, risk?: Risk): OutcomeTelling {
+function harm(title: Words | undefined, fault: Words, reason: Words, risk?: Risk): OutcomeTelling {
   return {
     result: 'allowed',
     risk,
     title,
-    text: joined([`<fault>${fault}</fault>`, reason]),
+    text: joined([say`<fault>${fault}</fault>`, reason]),
     assumes: LOG_RULES,
     plain: fault,
+    focus: { rows: ['log'] },
   };
 }
 
@@ -161,7 +164,7 @@ function whyLost(
   lost: readonly ExposedRecord[],
   world: World,
   run: EndedRun,
-): readonly [string, Risk | undefined] {
+): readonly [Words, Risk | undefined] {
   const isUnclean = stepsIn('elect', run.trace).some(
     ({ detail }) => detail.from === 'unclean' && lost.some(({ epoch }) => epoch < detail.epoch),
   );
@@ -170,9 +173,9 @@ function whyLost(
   const allowed = risk?.text ?? tellUnflushed(lost, wiped, world, run.trace);
   if (wiped.length === 0) return [allowed, risk];
   const [have, disks] = wiped.length === 1 ? ['has', 'its disk'] : ['have', 'their disks'];
-  if (allowed) return [`${allowed} ${listOf(wiped)} ${have} also lost ${disks}.`, undefined];
+  if (allowed) return [say`${allowed} ${listOf(wiped)} ${have} also lost ${disks}.`, undefined];
   const election = isUnclean && 'No broker was known to have every record, so the election was unclean.';
-  return [joined([`${listOf(wiped)} ${have} lost ${disks}.`, election]), undefined];
+  return [joined([say`${listOf(wiped)} ${have} lost ${disks}.`, election]), undefined];
 }
 
 function riskOfLoss({ settings }: Replica, isUnclean: boolean): Risk | undefined {
@@ -181,12 +184,7 @@ function riskOfLoss({ settings }: Replica, isUnclean: boolean): Risk | undefined
   return allowsUnclean && isUnclean ? RISKS.unclean : undefined;
 }
 
-function tellUnflushed(
-  lost: readonly ExposedRecord[],
-  wiped: readonly ProcessId[],
-  world: World,
-  trace: Trace,
-): string {
+function tellUnflushed(lost: readonly ExposedRecord[], wiped: readonly ProcessId[], world: World, trace: Trace): Words {
   const crashed = eventsOfKind(trace, 'crash').map((id) => trace.lanes[trace.lane(id)]);
   const hasLostPower = statesIn(broker, world).some(
     ({ settings: { id, options } }) =>
@@ -195,5 +193,5 @@ function tellUnflushed(
       !wiped.includes(id) &&
       lost.some((record) => howLost(id, record, trace) !== 'never had'),
   );
-  return hasLostPower ? 'Even acks=all allows that if brokers lose power before they flush.' : '';
+  return hasLostPower ? say`Even acks=all allows that if brokers lose power before they flush.` : '';
 }

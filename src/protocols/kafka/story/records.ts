@@ -1,4 +1,5 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
+import { say, type Words } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -92,10 +93,10 @@ export function producedIn(trace: Trace): readonly (Produced & { readonly send: 
 }
 
 /** `b`, `b and c`, `b, c and 4 more`. */
-export function namesOf(records: readonly { readonly value: string }[]): string {
+export function namesOf(records: readonly { readonly value: string }[]): Words {
   return listed([...new Set(records.map(({ value }) => value))]);
 }
 
-export function listed(values: readonly string[]): string {
-  return listOf(values.length > 3 ? [...values.slice(0, 2), `${values.length - 2} more`] : values);
+export function listed(values: readonly string[]): Words {
+  return listOf(values.length > 3 ? [...values.slice(0, 2), say`${values.length - 2} more`] : values);
 }

@@ -1,4 +1,5 @@
 /** The settings that give up a promise. The same sentence warns of the damage and explains it. */
+import { say, type Words } from '#say';
 import { type ProcessId, type Risk, type RunSoFar, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
@@ -39,19 +40,19 @@ export function riskOf({ options, brokers, isIdempotent }: Settings): Risk | und
 export function riskOfFewCopies({ minIsr }: Settings, world: World, trace: Trace): Risk | undefined {
   const [first] = stepsIn('acknowledge', trace);
   if (first === undefined) return undefined;
-  const risk = (text: string) => ({ text, damage: 'acknowledged-lost' });
+  const risk = (text: Words) => ({ text, damage: 'acknowledged-lost' });
   const flushes = (id: ProcessId | undefined) => stateIn(broker, world, id)?.settings.options['flush.messages'] === 1;
   const alone = minIsr === 1 ? firstAckWithOneCopy(trace) : undefined;
   if (alone !== undefined) {
     const failure = flushes(alone.process) ? 'lost disk' : 'power failure';
     return risk(
-      `Record ${alone.detail.values[0]} was acknowledged with one copy, so one ${failure} could have lost it.`,
+      say`Record ${alone.detail.values[0]} was acknowledged with one copy, so one ${failure} could have lost it.`,
     );
   }
   const unclean = stepsIn('elect', trace).find(({ id, detail }) => id > first.id && detail.from === 'unclean');
   if (unclean !== undefined)
     return risk(
-      `The election of ${unclean.detail.leader} was unclean, and Kafka promises no record across such an election.`,
+      say`The election of ${unclean.detail.leader} was unclean, and Kafka promises no record across such an election.`,
     );
   const last = stepsIn('isr', trace).find(
     ({ id, detail: { isr } }) => minIsr === 1 && id > first.id && isr.length === 1 && !flushes(isr[0]),
@@ -59,7 +60,7 @@ export function riskOfFewCopies({ minIsr }: Settings, world: World, trace: Trace
   return (
     last &&
     risk(
-      `For a time, only ${last.detail.isr[0]} was in sync. With min.insync.replicas=1, a power failure there can lose acknowledged records.`,
+      say`For a time, only ${last.detail.isr[0]} was in sync. With min.insync.replicas=1, a power failure there can lose acknowledged records.`,
     )
   );
 }

@@ -1,4 +1,5 @@
 /** What only a changed rule holds up: a commit, a follower or a consumer. Each sentence is empty if there is no such harm. */
+import { say, type Words } from '#say';
 import { eventsOfKind, type ProcessId, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { broker } from '../algorithm/broker.ts';
 import { mayRejoin } from '../algorithm/leader.ts';
@@ -13,38 +14,38 @@ export function tellUncommitted({
   followers,
   log,
   highWatermark,
-}: Replica): string {
+}: Replica): Words {
   const record = log.get(highWatermark);
   const isAwaited = Object.entries(followers).some(
     ([id, { isLate, fetch }]) => (isr.includes(id) || !isLate) && (fetch?.fetchOffset ?? 0) <= highWatermark,
   );
   if (record === undefined || isAwaited || proposed !== null || isr.length < settings.minIsr) return '';
-  return `${settings.id} does not commit ${record.value}, although every replica in sync has it.`;
+  return say`${settings.id} does not commit ${record.value}, although every replica in sync has it.`;
 }
 
-export function tellShutOut(leader: Replica): string {
+export function tellShutOut(leader: Replica): Words {
   const { followers, partition, log, highWatermark } = leader;
   const whole = Object.keys(followers).find(
     (id) => !partition.isr.includes(id) && followers[id]?.fetch?.fetchOffset === log.length,
   );
   if (whole === undefined || mayRejoin(leader, { fetched: log.length, watermark: highWatermark })) return '';
-  return `${whole} has fetched every record, but may not rejoin the in-sync set.`;
+  return say`${whole} has fetched every record, but may not rejoin the in-sync set.`;
 }
 
 /** A follower that is told that its log differs, and asks for the same offset again. */
-export function tellUncut(world: World, trace: Trace): string {
+export function tellUncut(world: World, trace: Trace): Words {
   for (const send of eventsOfKind(trace, 'send')) {
     const fetch = payloadAt('Fetch', trace, send);
     const answer = fetch && trace.cause(send) >= 0 ? payloadAt('FetchResponse', trace, trace.cause(send)) : undefined;
     if (!answer?.divergingEpoch || answer.fetchOffset !== fetch?.fetchOffset) continue;
     const state = stateIn(broker, world, trace.lanes[trace.lane(send)]);
     if (state?.isMatched === false && state.partition.leaderEpoch === fetch.leaderEpoch)
-      return `${state.settings.id} cannot catch up: its log differs from the leader’s, and it does not cut that part off.`;
+      return say`${state.settings.id} cannot catch up: its log differs from the leader’s, and it does not cut that part off.`;
   }
   return '';
 }
 
-export function tellShortRead(trace: Trace): string {
+export function tellShortRead(trace: Trace): Words {
   const committed = new Map<ProcessId, number>();
   for (let id = 0; id < trace.length; id += 1) {
     const process = trace.lanes[trace.lane(id)] ?? '';
@@ -54,7 +55,7 @@ export function tellShortRead(trace: Trace): string {
     if (step?.name === 'watermark') committed.set(process, step.detail.offset);
     const read = trace.kind(id) === 'send' ? payloadAt('ConsumerFetchResponse', trace, id) : undefined;
     if (read && read.values.length < BATCH && read.nextOffset < (committed.get(process) ?? 0))
-      return `${process} has kept a committed record from a consumer that asked for it.`;
+      return say`${process} has kept a committed record from a consumer that asked for it.`;
   }
   return '';
 }

@@ -1,5 +1,6 @@
 /** The sentences of lost records and of logs that differ. */
 
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
 import { type AtEvent, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
@@ -20,13 +21,13 @@ export function ofLostMessage({ event, scenario, past }: AtEvent<'lost'>): Telli
   // Another copy may arrive.
   if (network.duplicate > 0 || faultsOnSend(past, scenario, send).some(({ kind }) => kind === 'duplicate'))
     return undefined;
-  const text = `<fault>Record ${produce.value} is lost on its way.</fault> With acks=0 the producer expects no ack, so it never retries.`;
+  const text = say`<fault>Record ${produce.value} is lost on its way.</fault> With acks=0 the producer expects no ack, so it never retries.`;
   const focus = { chain: 1, effects: false };
   return { text, title: `${produce.value} is lost`, weight: 'harm', focus };
 }
 
 /** `now`: the words for the takeover. Records from before the epoch `since` were told at an earlier one. */
-export function ofLossAtTakeover(at: Occasion, state: Replica, now: string, since: number): Telling | undefined {
+export function ofLossAtTakeover(at: Occasion, state: Replica, now: Words, since: number): Telling | undefined {
   const { past, event } = at;
   const lacked = (how: 'acknowledge' | 'serve') =>
     missingFrom(state, exposedRecords(how, past)).filter((one) => one.epoch >= since);
@@ -35,7 +36,7 @@ export function ofLossAtTakeover(at: Occasion, state: Replica, now: string, sinc
   const lost = isRead ? read : lacked('acknowledge');
   const last = lost.at(-1);
   if (last === undefined) return undefined;
-  const loss = `<now>${now}</now>, but <fault>it lacks ${namesOf(lost)}</fault>: ${isRead ? 'data that was read' : 'acknowledged data'} is lost.`;
+  const loss = say`<now>${now}</now>, but <fault>it lacks ${namesOf(lost)}</fault>: ${isRead ? say`data that was read` : 'acknowledged data'} is lost.`;
   const where = ({ offset, nextOffset }: { offset?: number; nextOffset?: number }) =>
     offset === last.offset || nextOffset === last.offset + 1;
   const told = { type: isRead ? 'ConsumerFetchResponse' : 'ProduceResponse', from: last.broker, where };
@@ -50,22 +51,22 @@ export function ofLossAtTakeover(at: Occasion, state: Replica, now: string, sinc
   };
 }
 
-function tellCause({ who, scenario, past, departed }: Occasion, record: ExposedRecord, isRead: boolean): string {
+function tellCause({ who, scenario, past, departed }: Occasion, record: ExposedRecord, isRead: boolean): Words {
   const { value, broker: old } = record;
   const how = howLost(who, record, past);
   if (how === 'truncated')
     return departed(firstCut, who)
-      ? `${who} cut its log at its own high watermark, which was behind.`
-      : `${who} dropped ${value} to match another leader.`;
+      ? say`${who} cut its log at its own high watermark, which was behind.`
+      : say`${who} dropped ${value} to match another leader.`;
   if (how === 'crashed')
     return wipedAt({ scenario, trace: past }, who) >= 0
-      ? `${who} lost ${value} in a crash.`
-      : `${who} lost power before it had written record ${value} to disk.`;
+      ? say`${who} lost ${value} in a crash.`
+      : say`${who} lost power before it had written record ${value} to disk.`;
   if (lastStep('elect', past)?.detail.from === 'unclean')
     return 'No in-sync broker was left, so another was elected (an unclean election).';
-  if (isRead) return `${old} gave ${value} to a consumer before ${who} had a copy.`;
+  if (isRead) return say`${old} gave ${value} to a consumer before ${who} had a copy.`;
   return String(scenario.options.acks) === '1'
-    ? `With acks=1, ${old} acknowledged ${value} without waiting for a copy.`
+    ? say`With acks=1, ${old} acknowledged ${value} without waiting for a copy.`
     : '';
 }
 
@@ -78,9 +79,9 @@ export function ofDivergence({ who, world, departed }: Occasion): Telling | unde
   if (!state || leader?.partition.leaderEpoch !== state.partition.leaderEpoch) return undefined;
   const offset = state.log.slice(0, state.highWatermark).findIndex((one, at) => !isSameRecord(one, leader.log.get(at)));
   if (offset < 0) return undefined;
-  const cause = isBlind ? 'without comparing epochs' : 'after it has compared only its last epoch';
-  const fault = `it keeps ${state.log.get(offset)?.value} at offset ${offset}`;
-  const text = `${who} follows the leader ${cause}. So <fault>${fault}</fault>, where the leader has ${leader.log.get(offset)?.value ?? 'nothing'}: the committed logs differ.`;
+  const cause = isBlind ? 'without comparing epochs' : say`after it has compared only its last epoch`;
+  const fault = say`it keeps ${state.log.get(offset)?.value} at offset ${offset}`;
+  const text = say`${who} follows the leader ${cause}. So <fault>${fault}</fault>, where the leader has ${leader.log.get(offset)?.value ?? 'nothing'}: the committed logs differ.`;
   return {
     text,
     despite: [sendsEpoch, checksAgain],

@@ -1,5 +1,6 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
 
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -52,7 +53,7 @@ export const tell = narration<typeof messages, typeof steps>({
     acknowledge: withReplica((at, state) => ofLateAck(at, state) ?? ofAck(at, state)),
     serve: ofRead,
     refuse: ({ who, detail: { value, min, isr } }) => ({
-      text: `<fault>${who} refuses ${value}</fault>: it needs ${min} replicas in sync, and has ${isr.length}. It takes no record that would have too few copies.`,
+      text: say`<fault>${who} refuses ${value}</fault>: it needs ${min} replicas in sync, and has ${isr.length}. It takes no record that would have too few copies.`,
       title: `${value} is refused`,
       weight: 'key',
       rule: hasEnoughInSync,
@@ -68,9 +69,9 @@ export const tell = narration<typeof messages, typeof steps>({
 });
 
 function ofOldLeader(at: AtEvent<'timer'>): Telling | undefined {
-  const say = (next: string, epoch: number) =>
-    `${at.who} cannot hear the new leader ${next}. It still thinks that it leads epoch ${epoch}.`;
-  return tellOldLeader(at, { role: 'leader', epoch: 'epoch' }, say);
+  const sentence = (next: string, epoch: number) =>
+    say`${at.who} cannot hear the new leader ${next}. It still thinks that it leads epoch ${epoch}.`;
+  return tellOldLeader(at, { role: 'leader', epoch: 'epoch' }, sentence);
 }
 
 /** An ack names its record, and the controller's news names the leader. */
@@ -105,29 +106,29 @@ function isCalm({ scenario }: Occasion): boolean {
 }
 
 const ELECTIONS = {
-  isr: 'A broker in sync should have every committed record.',
-  elr: 'That broker is eligible: when it left the in-sync set, too few remained to commit.',
-  unclean: 'This is an unclean election: committed records may be missing.',
+  isr: say`A broker in sync should have every committed record.`,
+  elr: say`That broker is eligible: when it left the in-sync set, too few remained to commit.`,
+  unclean: say`This is an unclean election: committed records may be missing.`,
 };
 
 /** A leader that the controller has given up goes on until it hears of that. */
-function tellActing({ world }: Occasion): string | undefined {
+function tellActing({ world }: Occasion): Words | undefined {
   const [acting] = leadersIn(world());
-  return acting && `${acting.settings.id} still acts as the leader.`;
+  return acting && say`${acting.settings.id} still acts as the leader.`;
 }
 
 function ofElection(at: AtStep<Elected>): Telling {
   const { who, event, past, world } = at;
   const { leader, from } = at.detail;
   const fence = lastStep('fence', past);
-  const silence = fence?.at === event.at ? `stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
-  const plain = `The controller ${silence}<now>elects ${leader}</now>.`;
+  const silence = fence?.at === event.at ? say`stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
+  const plain = say`The controller ${silence}<now>elects ${leader}</now>.`;
   if (inReach(world(), who, [leader]).length === 0) {
     const text = joined([plain, tellObstacles(world(), who, [leader]), tellActing(at)]);
     return { text, title: `${who} picks ${leader}`, focus: { chain: 0, effects: false } };
   }
   return {
-    text: `${plain} ${tellLostDisk(at) ?? ELECTIONS[from]}`,
+    text: say`${plain} ${tellLostDisk(at) ?? ELECTIONS[from]}`,
     assumes: from === 'unclean' ? [] : [hasEnoughInSync, newWatermark, mayRejoin, firstCut, cutOffset],
     plain,
     title: `${leader} is elected`,
@@ -136,12 +137,12 @@ function ofElection(at: AtStep<Elected>): Telling {
   };
 }
 
-function tellLostDisk({ who, world, detail: { leader, from } }: AtStep<Elected>): string | undefined {
+function tellLostDisk({ who, world, detail: { leader, from } }: AtStep<Elected>): Words | undefined {
   const elected = stateIn(broker, world(), leader);
   if (from === 'unclean' || !elected?.hasLostDisk) return undefined;
   return stateIn(controller, world(), who)?.partition.brokerEpochs[leader] === elected.brokerEpoch
-    ? `${leader} has lost its disk, but still counts as in sync.`
-    : `It does not know that ${leader} has lost its disk.`;
+    ? say`${leader} has lost its disk, but still counts as in sync.`
+    : say`It does not know that ${leader} has lost its disk.`;
 }
 
 function ofFence(at: Occasion): Telling {
@@ -153,14 +154,14 @@ function ofFence(at: Occasion): Telling {
   const isOffline = stateIn(controller, world(), who)?.partition.leader === null;
   const [subject, out] =
     from.length > 1
-      ? ['They no longer count', `${from.length} brokers are out`]
-      : [`${from[0]} no longer counts`, `${from[0]} is out`];
-  const result = isOffline ? 'It has no broker that it may elect.' : `${subject} as in sync.`;
+      ? [say`They no longer count`, `${from.length} brokers are out`]
+      : [say`${from[0]} no longer counts`, `${from[0]} is out`];
+  const result = isOffline ? 'It has no broker that it may elect.' : say`${subject} as in sync.`;
   const missing = { type: 'BrokerHeartbeat', from, since: event.at, words: 'no heartbeat' };
   const focus = isForced(past, event.id) ? undefined : { effects: false, missing };
   const acting = isOffline && tellActing(at);
   const text = joined([
-    `The controller <fault>stops waiting for a heartbeat from ${listOf(from)}</fault>.`,
+    say`The controller <fault>stops waiting for a heartbeat from ${listOf(from)}</fault>.`,
     result,
     acting,
   ]);
@@ -172,12 +173,16 @@ function ofTakeover(at: AtStep<Epoch>, state: Replica): Telling | undefined {
   const { who, event, detail, past } = at;
   const title = `${who} leads`;
   if ((lastStep('elect', past)?.detail.epoch ?? 0) > detail.epoch)
-    return { text: `${who} learns of its election after that epoch is over.`, title: 'An outdated election' };
+    return { text: say`${who} learns of its election after that epoch is over.`, title: 'An outdated election' };
   if (detail.epoch === 0)
-    return { text: `${who} is the leader. Producers and consumers talk only to the leader.`, title, weight: 'detail' };
+    return {
+      text: say`${who} is the leader. Producers and consumers talk only to the leader.`,
+      title,
+      weight: 'detail',
+    };
   const previous = lastStep('lead', past, ({ id }) => id < event.id);
-  const now = previous?.process === who ? `${who} leads again` : `${who} is the new leader`;
-  const text = `<now>${now}</now>, in epoch ${detail.epoch}. The other logs must now match its log.`;
+  const now = previous?.process === who ? say`${who} leads again` : say`${who} is the new leader`;
+  const text = say`<now>${now}</now>, in epoch ${detail.epoch}. The other logs must now match its log.`;
   const loss = ofLossAtTakeover(at, state, now, previous?.detail.epoch ?? 0);
   return loss ?? { text, title, focus: ARRIVAL };
 }
@@ -186,11 +191,10 @@ function ofAppend(at: AtStep<Records>, { settings, log }: Replica): Telling {
   const { offset, values } = at.detail;
   const record = listed(values);
   if (!settings.isIdempotent && isDuplicate(log, offset)) {
-    const fault = `${at.who} appends record ${record} again.`;
     const { producer, sequence } = log.get(offset) ?? {};
     const where = ({ request }: { request: number }) => request === sequence;
     const focus = { ...ARRIVAL, also: [{ type: 'ProduceResponse', to: producer, until: at.event.at - 1, where }] };
-    const text = `The same request arrives once more, and <fault>${fault}</fault> Without idempotence, it cannot tell a retry from a new record.`;
+    const text = say`The same request arrives once more, and <fault>${at.who} appends record ${record} again.</fault> Without idempotence, it cannot tell a retry from a new record.`;
     return {
       text,
       title: `${record} is doubled`,
@@ -199,12 +203,12 @@ function ofAppend(at: AtStep<Records>, { settings, log }: Replica): Telling {
       focus,
     };
   }
-  const now = `${at.who} appends ${record}`;
-  const waits = settings.options.acks === 'all' ? ' The ack must wait until every in-sync replica has it.' : '';
+  const now = say`${at.who} appends ${record}`;
+  const waits = settings.options.acks === 'all' ? say` The ack must wait until every in-sync replica has it.` : '';
   return {
-    text: `<now>${now}</now> to its log at offset ${offset}.${waits}`,
+    text: say`<now>${now}</now> to its log at offset ${offset}.${waits}`,
     assumes: [newWatermark],
-    plain: `${now} to its log at offset ${offset}.`,
+    plain: say`${now} to its log at offset ${offset}.`,
     title: `${record} is produced`,
     weight: (isCalm(at) ? offset === 0 || offset === 2 : offset === 1) ? 'turn' : 'detail',
     focus: { chain: 1, effects: !isCalm(at) },
@@ -213,8 +217,7 @@ function ofAppend(at: AtStep<Records>, { settings, log }: Replica): Telling {
 
 function ofCopy(at: AtStep<Records>): Telling {
   const { values, offset } = at.detail;
-  const now = `${at.who} copies ${listed(values)}.`;
-  const text = `<now>${now}</now> It fetches offset ${offset + values.length} next, which tells the leader how much it has.`;
+  const text = say`<now>${at.who} copies ${listed(values)}.</now> It fetches offset ${offset + values.length} next, which tells the leader how much it has.`;
   const weight = (isCalm(at) && offset === 0) || values.length > 1 ? 'turn' : 'detail';
   return {
     text,
@@ -226,9 +229,9 @@ function ofCopy(at: AtStep<Records>): Telling {
 }
 
 /** The brokers that a leader no longer waits for. */
-function tellShrunk({ settings: { id, brokers }, partition: { isr, leader } }: Replica): string | false {
+function tellShrunk({ settings: { id, brokers }, partition: { isr, leader } }: Replica): Words | false {
   const out = brokers.filter((one) => !isr.includes(one));
-  return leader === id && out.length > 0 && `The in-sync set no longer includes ${listOf(out)}.`;
+  return leader === id && out.length > 0 && say`The in-sync set no longer includes ${listOf(out)}.`;
 }
 
 /** An ack that follows neither the record's arrival nor a fetch of the next one. */
@@ -237,7 +240,7 @@ function ofLateAck({ who, event, detail, past }: AtStep<Answered>, state: Replic
   const cause = past.cause(event.id);
   if (payloadAt('Produce', past, cause) !== undefined) {
     if (past.steps('append', cause).length > 0) return undefined;
-    const text = `${who} already has ${record} and knows it by its sequence number. It only sends the ack.`;
+    const text = say`${who} already has ${record} and knows it by its sequence number. It only sends the ack.`;
     return { text, title: 'No second copy', focus: { chain: 1 } };
   }
   const { isr } = state.partition;
@@ -246,7 +249,7 @@ function ofLateAck({ who, event, detail, past }: AtStep<Answered>, state: Replic
   return {
     text: joined([
       tellShrunk(state),
-      `Every replica in sync has confirmed ${record}, so <settled>${who} commits ${record}</settled> and sends the ack.`,
+      say`Every replica in sync has confirmed ${record}, so <settled>${who} commits ${record}</settled> and sends the ack.`,
     ]),
     title: `${record} is committed`,
     weight: detail.offset === 1 ? 'key' : 'turn',
@@ -267,8 +270,10 @@ function ofAck(at: AtStep<Answered>, state: Replica): Telling {
   const followers = partition.isr.filter((one) => one !== who);
   const isAtOnce = settings.options.acks === '1';
   if (isAtOnce || followers.length === 0) {
-    const reason = isAtOnce ? 'at once: acks=1 waits for no follower' : 'alone: it counts no other replica as in sync';
-    const text = `<now>${who} acknowledges ${record}</now> ${reason}. The ack promises no second copy.`;
+    const reason = isAtOnce
+      ? say`at once: acks=1 waits for no follower`
+      : say`alone: it counts no other replica as in sync`;
+    const text = say`<now>${who} acknowledges ${record}</now> ${reason}. The ack promises no second copy.`;
     return {
       text,
       despite: [hasEnoughInSync, newWatermark],
@@ -281,13 +286,12 @@ function ofAck(at: AtStep<Answered>, state: Replica): Telling {
     fetchOffset <= offset && offset < fetchOffset + records.length;
   const copies = { type: 'FetchResponse', from: who, to: followers, where };
   const fetches = { type: 'Fetch', from: followers, where: ({ fetchOffset }: Fetch) => fetchOffset > offset };
-  const now = `${followers.length === 1 ? `${followers[0]} asks` : 'The followers ask'} for the record after ${record}`;
-  const settled = `The leader commits ${record}`;
+  const now = say`${followers.length === 1 ? say`${followers[0]} asks` : 'The followers ask'} for the record after ${record}`;
   const isKey = offset === (isCalm(at) ? 2 : 1);
   return {
     text: joined([
       tellShrunk(state),
-      `<now>${now}</now>, so every in-sync replica has ${record}. <settled>${settled}</settled> and sends the ack.`,
+      say`<now>${now}</now>, so every in-sync replica has ${record}. <settled>The leader commits ${record}</settled> and sends the ack.`,
     ]),
     title: `${record} is committed`,
     weight: isKey ? 'key' : offset === 0 || !isCalm(at) ? 'turn' : 'detail',
@@ -298,15 +302,15 @@ function ofAck(at: AtStep<Answered>, state: Replica): Telling {
 }
 
 function ofRead({ who, detail: { values, offset, client }, decided }: AtStep<Answered>): Telling {
-  const now = `${who} sends ${listed(values)} to ${client}`;
+  const now = say`${who} sends ${listed(values)} to ${client}`;
   const isEarly = offset + values.length > (decided(readLimit)?.facts.watermark ?? Infinity);
   return {
     text: isEarly
-      ? `<now>${now}</now>, past the high watermark.`
-      : `<now>${now}</now>. A read returns committed records, and does not remove them from the log.`,
+      ? say`<now>${now}</now>, past the high watermark.`
+      : say`<now>${now}</now>. A read returns committed records, and does not remove them from the log.`,
     assumes: isEarly ? [] : [hasEnoughInSync, newWatermark],
     despite: isEarly ? [readLimit] : [],
-    plain: `${now}.`,
+    plain: say`${now}.`,
     title: `Read of ${valuesText(values)}`,
     weight: isEarly ? 'key' : 'turn',
     rule: readLimit,
@@ -315,11 +319,11 @@ function ofRead({ who, detail: { values, offset, client }, decided }: AtStep<Ans
 }
 
 function ofCut({ who, detail: { values, offset }, decided }: AtStep<Records>): Telling {
-  const fault = `${who} drops ${listed(values)}`;
+  const fault = say`${who} drops ${listed(values)}`;
   const isBlind = decided(firstCut)?.departs;
   const text = isBlind
-    ? `<fault>${fault}</fault>: it cuts its log at its own high watermark, without asking the leader.`
-    : `<fault>${fault}</fault>, written under an earlier leader. From offset ${offset} on, it must take the log of the new leader.`;
+    ? say`<fault>${fault}</fault>: it cuts its log at its own high watermark, without asking the leader.`
+    : say`<fault>${fault}</fault>, written under an earlier leader. From offset ${offset} on, it must take the log of the new leader.`;
   const rule = isBlind ? firstCut : cutOffset;
   return { text, title: `${who} drops ${valuesText(values)}`, weight: 'key', rule, focus: ARRIVAL };
 }
@@ -330,18 +334,18 @@ function ofProposal({ who, event, detail: { isr } }: AtStep<Isr>, { partition }:
   const gone = partition.isr.filter((one) => !isr.includes(one));
   if (gone.length === 0) {
     const added = listOf(isr.filter((one) => !partition.isr.includes(one)));
-    const text = `${added} has caught up. ${who} asks the controller to count it as in sync again.`;
+    const text = say`${added} has caught up. ${who} asks the controller to count it as in sync again.`;
     return {
       text,
       assumes: EPOCH_RULES,
-      plain: `${who} asks the controller to count ${added} as in sync again.`,
+      plain: say`${who} asks the controller to count ${added} as in sync again.`,
       title: `${added} is back`,
       rule: mayRejoin,
       focus: { chain: 1 },
     };
   }
   return {
-    text: `${who} <fault>stops waiting for ${listOf(gone)}</fault> to catch up. It asks the controller to shrink the in-sync set (ISR).`,
+    text: say`${who} <fault>stops waiting for ${listOf(gone)}</fault> to catch up. It asks the controller to shrink the in-sync set (ISR).`,
     title: 'The ISR shrinks',
     despite: [hasEnoughInSync, newWatermark],
     weight: 'key',

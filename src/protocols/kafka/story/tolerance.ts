@@ -1,5 +1,6 @@
 /** The controller replaces a leader, and shrinks the in-sync replicas. */
 
+import { say } from '#say';
 import {
   type Fault,
   type FaultedRun,
@@ -29,13 +30,13 @@ export const tolerance: Tolerance = {
         return election.detail.from === 'isr' && statesIn(controller, world).every((state) => tracksEligible(state))
           ? {
               ...step,
-              text: `${election.detail.leader} is in sync, so ${process} makes it the leader in place of ${broker}.`,
+              text: say`${election.detail.leader} is in sync, so ${process} makes it the leader in place of ${broker}.`,
             }
           : [];
       if (change?.at !== at || change.detail.isr.length === 0 || change.detail.isr.includes(broker)) return [];
       return {
         ...step,
-        text: `${process} takes ${broker} out of the in-sync replicas, so commits no longer wait for it.`,
+        text: say`${process} takes ${broker} out of the in-sync replicas, so commits no longer wait for it.`,
       };
     }),
 };
@@ -53,7 +54,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
     return (
       isRefilled &&
       copies.some(({ at }) => at < fault.at) &&
-      `${fault.process} is only a follower, so it fetches the log again from offset 0.`
+      say`${fault.process} is only a follower, so it fetches the log again from offset 0.`
     );
   }
   if (fault.kind === 'trigger')
@@ -65,10 +66,10 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
   const catchesUp = stepsIn('replicate', trace, { process: follower }).some(({ id }) => id > first);
   if (!catchesUp) return undefined;
   if (fault.kind !== 'delay')
-    return `A follower always fetches from the end of its own log, so ${follower} catches up with a later fetch.`;
+    return say`A follower always fetches from the end of its own log, so ${follower} catches up with a later fetch.`;
   if (lastStep('isr', trace)?.detail.isr.includes(follower) === false)
-    return ifHarmless(`${follower} does not count as in sync, so no commit waits for it.`);
+    return ifHarmless(say`${follower} does not count as in sync, so no commit waits for it.`);
   return options.acks === 'all'
     ? harmful('With acks=all, an ack waits for the slowest replica in sync.')
-    : ifHarmless(`With acks=${options.acks}, the producer waits for no follower.`);
+    : ifHarmless(say`With acks=${options.acks}, the producer waits for no follower.`);
 }

@@ -1,5 +1,6 @@
 /** The work of a partition, and what a record waits for. */
 
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   harmMeasure,
@@ -26,7 +27,7 @@ import { idOf, latestLeader, lostRecords, producedIn } from './records.ts';
 import { tellUncommitted } from './stalls.ts';
 
 export const { tellClient, clientWait } = storeClients({
-  name: ({ op, value }) => (op === 'read' ? 'its read' : `record ${value}`),
+  name: ({ op, value }) => (op === 'read' ? 'its read' : say`record ${value}`),
   hindrance(call, world) {
     const state = stateIn(broker, world, call.server);
     const isHeld =
@@ -66,34 +67,34 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   return text === '' ? undefined : { text };
 }
 
-function tellBrokerWait(state: Replica, world: World): string {
+function tellBrokerWait(state: Replica, world: World): Words {
   const { settings, partition, proposed, log, highWatermark, followers } = state;
   const { id, minIsr, brokers } = settings;
-  const say = (text: string, needs: readonly ProcessId[]) =>
-    joined([`${id} ${text}.`, tellObstacles(world, id, needs)]);
-  if (partition.leader === null) return say('knows of no leader', [state.controller]);
+  const waiting = (text: Words, needs: readonly ProcessId[]) =>
+    joined([say`${id} ${text}.`, tellObstacles(world, id, needs)]);
+  if (partition.leader === null) return waiting(say`knows of no leader`, [state.controller]);
   if (partition.leader !== id)
     return inReach(world, id, [partition.leader]).length > 0
       ? ''
-      : say('cannot fetch from its leader', [partition.leader]);
+      : waiting(say`cannot fetch from its leader`, [partition.leader]);
   if (proposed !== null)
-    return say('waits for the controller to change the in-sync set', [state.controller, ...partition.isr]);
+    return waiting(say`waits for the controller to change the in-sync set`, [state.controller, ...partition.isr]);
   const { length } = partition.isr;
   if (!hasEnoughInSync(state))
-    return say(
+    return waiting(
       length < minIsr
-        ? `needs ${minIsr} replicas in sync, and has ${length}`
-        : `commits nothing with ${length} in sync`,
+        ? say`needs ${minIsr} replicas in sync, and has ${length}`
+        : say`commits nothing with ${length} in sync`,
       brokers,
     );
   const record = log.get(highWatermark);
   const late = partition.isr.filter((one) => one !== id && (followers[one]?.fetch?.fetchOffset ?? 0) <= highWatermark);
   return record && late.length > 0
-    ? say(`waits for ${listOf(late)} to confirm ${record.value}`, late)
+    ? waiting(say`waits for ${listOf(late)} to confirm ${record.value}`, late)
     : tellUncommitted(state);
 }
 
-function tellNoCandidate(world: World): string {
+function tellNoCandidate(world: World): Words {
   const [state] = statesIn(controller, world);
   if (state?.partition.leader !== null || !isUp(world, state.id)) return '';
   return joined(['The controller has no broker that it may elect.', tellObstacles(world, state.id, state.brokers)]);

@@ -1,5 +1,6 @@
 /** How a run ended for the data that the lease protects. */
 
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -34,15 +35,15 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (!run.verdicts.some(({ message }) => message === TOO_MUCH_DRIFT)) return { ...told, risk: riskOfWipe(run) };
   const [grant, check] = run.matches.find(({ situation }) => situation === DRIFT.damage)?.events ?? [];
   if (grant === undefined || check === undefined) return { ...told, risk: DRIFT };
-  const plain = `<fault>${run.trace.lanes[run.trace.lane(check)]} trusted its lease when another client had it</fault>, but no update is lost.`;
-  return { ...told, result: 'allowed', text: `${plain} ${DRIFT.text}`, plain, risk: DRIFT };
+  const plain = say`<fault>${run.trace.lanes[run.trace.lane(check)]} trusted its lease when another client had it</fault>, but no update is lost.`;
+  return { ...told, result: 'allowed', text: say`${plain} ${DRIFT.text}`, plain, risk: DRIFT };
 }
 
 function riskOfWipe(run: RunSoFar): Risk | undefined {
   const [store, other] = storesOf(run.scenario.processes);
   const grant = stepsIn('grant', run.trace)[0];
   if (!store || other || !grant || wipedAt(run, store) < grant.at) return undefined;
-  return { text: `${store} lost its disk and forgot its grants, so it can grant a lease or a token twice.` };
+  return { text: say`${store} lost its disk and forgot its grants, so it can grant a lease or a token twice.` };
 }
 
 function ofData(world: World, run: RunSoFar): OutcomeTelling {
@@ -51,37 +52,37 @@ function ofData(world: World, run: RunSoFar): OutcomeTelling {
   const accepted = writes.filter((one) => one.accepted);
   const late = accepted.find(losesUpdate);
   if (late !== undefined) {
-    const fault = 'An update is lost';
+    const fault = say`An update is lost`;
     const overwritten = accepted[accepted.indexOf(late) - 1];
     return {
       result: 'allowed',
-      text: `<fault>${fault}</fault>: ${tellLoss(late, overwritten, trace)}.`,
+      text: say`<fault>${fault}</fault>: ${tellLoss(late, overwritten, trace)}.`,
       assumes: [nextToken, keepsToken],
-      plain: `${fault}: ${late.client} overwrote a value that it had not read.`,
+      plain: say`${fault}: ${late.client} overwrote a value that it had not read.`,
     };
   }
   const [skipped] = skippedWrites(run);
   if (skipped !== undefined)
     return {
       result: 'allowed',
-      text: `An update is lost: ${skipped} used a token that had been used before, and its write was taken for a copy.`,
+      text: say`An update is lost: ${skipped} used a token that had been used before, and its write was taken for a copy.`,
     };
   const lost = lostUpdates(world, trace);
   const resource = resourceOf(scenario.processes);
   if (lost > 0 && wipedAt(run, resource) >= 0)
-    return { result: 'allowed', text: `${resource} lost its disk, and with it ${count(lost, 'update')}.` };
+    return { result: 'allowed', text: say`${resource} lost its disk, and with it ${count(lost, 'update')}.` };
   if (accepted.length === 0)
     return { result: 'open', safe: '', text: 'The run ends before the resource has accepted a write.' };
-  const settled = 'No update is lost';
+  const settled = say`No update is lost`;
   const writers = [...new Set(accepted.map(({ client }) => client))];
   const who = writers.length > 3 ? count(writers.length, 'client') : listOf(writers);
   const refused = writes.length - accepted.length;
   const isLate = lastStep('forge', trace) === undefined;
   const summary = (noun: string) =>
-    `<settled>${settled}</settled>. The resource accepted ${count(accepted.length, 'write')} from ${who}${refused > 0 ? `, and refused ${count(refused, noun)}` : ''}.`;
+    say`<settled>${settled}</settled>. The resource accepted ${count(accepted.length, 'write')} from ${who}${refused > 0 ? say`, and refused ${count(refused, noun)}` : ''}.`;
   return {
     result: 'fine',
-    safe: `${settled}.`,
+    safe: say`${settled}.`,
     text: summary(isLate ? 'late write' : 'write'),
     assumes: [isCurrentToken, isCurrentVersion, nextToken, keepsToken, leaseEnd, stillValid],
     plain: summary('write'),
@@ -90,11 +91,11 @@ function ofData(world: World, run: RunSoFar): OutcomeTelling {
   };
 }
 
-function tellLoss(write: WriteStep, overwritten: WriteStep | undefined, trace: Trace): string {
-  if (isForged(write, trace)) return `${write.client} forged token ${write.token} and overwrote a newer value`;
+function tellLoss(write: WriteStep, overwritten: WriteStep | undefined, trace: Trace): Words {
+  if (isForged(write, trace)) return say`${write.client} forged token ${write.token} and overwrote a newer value`;
   return overwritten && (overwritten.token < write.token || isForged(overwritten, trace))
-    ? `${write.client} overwrote a late write from ${overwritten.client}, which it had not read`
-    : `a late write from ${write.client} overwrote a newer value`;
+    ? say`${write.client} overwrote a late write from ${overwritten.client}, which it had not read`
+    : say`a late write from ${write.client} overwrote a newer value`;
 }
 
 export function acceptedWrites(trace: Trace) {

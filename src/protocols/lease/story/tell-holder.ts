@@ -1,5 +1,6 @@
 /** The sentences of a client: its timeouts, and its own judgement of its lease. */
 
+import { say, type Words } from '#say';
 import { joined, lengthText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
@@ -24,8 +25,8 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   const newer = { type: 'Grant', to: owner };
   const focus = { ...NO_MESSAGES, also: [{ type: 'Grant', to: who }, newer], settled: newer };
   if (!detail.valid) {
-    const fault = 'it does not write';
-    const settled = owner === who ? undefined : `The lease has gone to ${owner}`;
+    const fault = say`it does not write`;
+    const settled = owner === who ? undefined : say`The lease has gone to ${owner}`;
     const missing = {
       type: 'Write',
       from: who,
@@ -35,10 +36,10 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
     };
     return afterPause(at, {
       text: joined([
-        `${who} looks at its clock: its lease is over, so <fault>${fault}</fault>.`,
-        settled && `<settled>${settled}</settled>.`,
+        say`${who} looks at its clock: its lease is over, so <fault>${fault}</fault>.`,
+        settled && say`<settled>${settled}</settled>.`,
       ]),
-      plain: `${who} takes its lease to be over, so ${fault}.`,
+      plain: say`${who} takes its lease to be over, so ${fault}.`,
       assumes: TIMING,
       title: `${who} does not write`,
       rule: stillValid,
@@ -51,12 +52,12 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   const heldSince = lastStep('role', past, ({ process }) => process === who)?.at ?? event.at;
   const forgotten = forgottenBy(store, heldSince, world(), { scenario, trace: past });
   const isForgotten = forgotten !== undefined && forgotten !== 'its last token';
-  const cause = isForgotten ? `${store} forgot the lease of ${who} in a crash.` : tellClock(at);
-  const fault = `${who} still believes that it holds the lease`;
-  const settled = `has granted it to ${owner}`;
+  const cause = isForgotten ? say`${store} forgot the lease of ${who} in a crash.` : tellClock(at);
+  const fault = say`${who} still believes that it holds the lease`;
+  const settled = say`has granted it to ${owner}`;
   const isCutOff = tellObstacles(world(), who, [store]) !== '';
   const missing = isCutOff ? { type: 'Renew', from: who, to: store, words: 'no renewal' } : undefined;
-  const plain = `<fault>${fault}</fault>, but ${store} <settled>${settled}</settled>.`;
+  const plain = say`<fault>${fault}</fault>, but ${store} <settled>${settled}</settled>.`;
   return {
     text: joined([cause, plain]),
     plain,
@@ -69,11 +70,11 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   };
 }
 
-function tellClock({ who, event: { at }, world, decided }: Occasion): string | undefined {
+function tellClock({ who, event: { at }, world, decided }: Occasion): Words | undefined {
   const { drift = 0, reading = at } = world().processes.find(({ id }) => id === who)?.clock ?? {};
-  if (drift < 0) return `The clock of ${who} runs ${-drift / 10_000} % slow.`;
+  if (drift < 0) return say`The clock of ${who} runs ${-drift / 10_000} % slow.`;
   const isMisled = reading < at && decided(usesMonotonicClock)?.departs;
-  return isMisled ? `The clock of ${who} is ${lengthText(at - reading)} behind.` : undefined;
+  return isMisled ? say`The clock of ${who} is ${lengthText(at - reading)} behind.` : undefined;
 }
 
 export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
@@ -81,12 +82,16 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
   if (event.timer !== 'validity' || decided(stillValid)?.result !== false) return undefined;
   const write = writeUnderWay(world(), who);
   if (write && isForged({ client: who, token: write.token }, at.past)) return undefined;
-  const expiry = { rule: stillValid, assumes: TIMING, plain: `${who} takes its lease to be over, and stops writing.` };
+  const expiry = {
+    rule: stillValid,
+    assumes: TIMING,
+    plain: say`${who} takes its lease to be over, and stops writing.`,
+  };
   if (write === undefined) {
-    const text = `${who} sees on its own clock that its lease is over. It stops writing.`;
+    const text = say`${who} sees on its own clock that its lease is over. It stops writing.`;
     return afterPause(at, { ...expiry, text, title: `${who} stops`, focus: NO_MESSAGES });
   }
-  const text = `${who} notices too late that its lease is over: <now>its write with token ${write.token} is already under way</now>.`;
+  const text = say`${who} notices too late that its lease is over: <now>its write with token ${write.token} is already under way</now>.`;
   const focus = { ...NO_MESSAGES, also: [{ type: 'Write', from: who }] };
   return afterPause(at, { ...expiry, text, title: 'A late write', weight: 'key', focus });
 }
@@ -94,7 +99,7 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
 export function ofForgery(at: AtStep<Forgery>): Telling {
   const { who, detail } = at;
   return afterPause(at, {
-    text: `${who} lies. It was granted token ${detail.token}, but <fault>forges token ${detail.forged}</fault> for its write.`,
+    text: say`${who} lies. It was granted token ${detail.token}, but <fault>forges token ${detail.forged}</fault> for its write.`,
     title: `${who} forges a token`,
     rule: shownToken,
     despite: [shownToken],
@@ -106,8 +111,8 @@ export function ofForgery(at: AtStep<Forgery>): Telling {
 /** Tells the end of a pause within the sentence of the same instant. */
 function afterPause({ who, past }: Occasion, telling: Telling): Telling {
   if (!hasJustResumed(past, who)) return telling;
-  const text = `After its pause, ${telling.text}`;
-  const plain = telling.plain && `After its pause, ${telling.plain}`;
+  const text = say`After its pause, ${telling.text}`;
+  const plain = telling.plain && say`After its pause, ${telling.plain}`;
   return { ...telling, text, plain, covers: (fault) => fault.kind === 'pause' && fault.process === who };
 }
 
@@ -118,7 +123,7 @@ export function ofStoreTimeout(at: AtEvent<'send'>): Telling | undefined {
   const isRenewal = event.type === 'Renew';
   return {
     text: joined([
-      `The request of ${who} to ${isRenewal ? 'renew' : 'get'} the lease times out, so it asks again.`,
+      say`The request of ${who} to ${isRenewal ? 'renew' : 'get'} the lease times out, so it asks again.`,
       stores.length === 1 && tellHeldUp(world(), who, stores, timedWait(at)),
     ]),
     title: isRenewal ? 'A renewal times out' : 'A request times out',
@@ -134,8 +139,8 @@ export function ofResourceTimeout(at: AtEvent<'timer'>): Telling | undefined {
   const isRead = isCausedByTimer(past, event.id, 'interval');
   if (!isRead && !isCausedByTimer(past, event.id, 'work')) return undefined;
   const text = isRead
-    ? `The read of ${who} times out, so it skips this update.`
-    : `The write of ${who} times out. It does not know whether the write was made.`;
+    ? say`The read of ${who} times out, so it skips this update.`
+    : say`The write of ${who} times out. It does not know whether the write was made.`;
   const obstacle = tellHeldUp(world(), who, [resourceOf(scenario.processes)], timedWait(at));
   return { text: joined([text, obstacle]), title: `A ${isRead ? 'read' : 'write'} times out`, focus: NO_MESSAGES };
 }

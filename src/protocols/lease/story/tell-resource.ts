@@ -1,5 +1,6 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
 
+import { say } from '#say';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
 import { beforeStop } from '../../common/recent-history.ts';
@@ -34,10 +35,10 @@ export function ofWrite(at: AtStep<WriteStep>): Telling {
   const gap = event.at - (last?.at ?? 0);
   const isAfterGap = last && before && isOfLease(before) && gap > LONG_GAP * (last.at - before.at);
   const earlier = beforeStop(past, client);
-  const value = at.scenario.options.update === 'idempotent' ? ` the value ${at.detail.value}` : '';
-  const now = `${client} ${earlier ? 'wrote' : 'writes'}${value} with token ${token}${earlier}`;
+  const value = at.scenario.options.update === 'idempotent' ? say` the value ${at.detail.value}` : '';
+  const now = say`${client} ${earlier ? 'wrote' : 'writes'}${value} with token ${token}${earlier}`;
   return {
-    text: `<now>${now}</now>, and ${who} <settled>accepts the write</settled>${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
+    text: say`<now>${now}</now>, and ${who} <settled>accepts the write</settled>${isAfterGap ? say`, the first for ${roundedLength(gap)}` : ''}.`,
     despite: CHECKS,
     title: earlier ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
     weight: isSameLease && !isAfterGap ? 'detail' : 'turn',
@@ -46,9 +47,9 @@ export function ofWrite(at: AtStep<WriteStep>): Telling {
 }
 
 function ofForgedWrite({ who, detail }: AtStep<WriteStep>): Telling {
-  const loss = losesUpdate(detail) ? ` ${detail.client} overwrites a newer value, so an update is lost.` : '';
+  const loss = losesUpdate(detail) ? say` ${detail.client} overwrites a newer value, so an update is lost.` : '';
   return {
-    text: `${who} <fault>accepts the forged token ${detail.token}</fault>: fencing assumes that clients are honest.${loss}`,
+    text: say`${who} <fault>accepts the forged token ${detail.token}</fault>: fencing assumes that clients are honest.${loss}`,
     title: 'A forged token passes',
     despite: CHECKS,
     weight: 'harm',
@@ -59,10 +60,11 @@ function ofForgedWrite({ who, detail }: AtStep<WriteStep>): Telling {
 /** The writer has not read `last`, but sets the same value. */
 function ofHarmlessWrite({ who, detail: { client, value } }: AtStep<WriteStep>, last: Served): Telling {
   const now =
-    last.client === client ? `Two updates of ${client} overlap` : `${client} and ${last.client} both acted as holder`;
-  const settled = 'no harm is done';
+    last.client === client
+      ? say`Two updates of ${client} overlap`
+      : say`${client} and ${last.client} both acted as holder`;
   return {
-    text: `<now>${now}</now>, and ${who} accepts both writes. Both set the value to ${value}: the update is idempotent, so <settled>${settled}</settled>.`,
+    text: say`<now>${now}</now>, and ${who} accepts both writes. Both set the value to ${value}: the update is idempotent, so <settled>no harm is done</settled>.`,
     title: 'No harm is done',
     despite: CHECKS,
     weight: 'key',
@@ -73,11 +75,11 @@ function ofHarmlessWrite({ who, detail: { client, value } }: AtStep<WriteStep>, 
 /** The write replaces `last`, which its writer has not read. */
 function ofLostUpdate({ who, scenario, past, detail: { client, token } }: AtStep<Served>, last: Served): Telling {
   const late = last.token < token ? last.client : client;
-  const fault = `a late write from ${late}`;
+  const fault = say`a late write from ${late}`;
   const also = [withToken('Grant', token), withToken('Grant', last.token), withToken('Write', last.token)];
   const focus = { chain: 1, effects: false, also, fault: { type: 'Write', from: late } };
   const rule = scenario.options.check === 'version' ? isCurrentVersion : isCurrentToken;
-  const plain = `${client} overwrites a value that it has not read, so an update is lost.`;
+  const plain = say`${client} overwrites a value that it has not read, so an update is lost.`;
   const loss = {
     title: 'An update is lost',
     plain,
@@ -90,12 +92,12 @@ function ofLostUpdate({ who, scenario, past, detail: { client, token } }: AtStep
   if (last.token < token)
     return {
       ...loss,
-      text: `${who} accepted <fault>${fault}</fault> after ${client} had read. Now ${client} overwrites it unseen, so an update is lost.`,
+      text: say`${who} accepted <fault>${fault}</fault> after ${client} had read. Now ${client} overwrites it unseen, so an update is lost.`,
     };
   const text =
     last.client !== client && token < last.token
-      ? `The lease has gone to ${last.client}, but ${who} accepts <fault>${fault}</fault>. It overwrites the write of ${last.client}, so an update is lost.`
-      : `${who} accepts <fault>${fault}</fault>. It overwrites a newer value, so an update is lost.`;
+      ? say`The lease has gone to ${last.client}, but ${who} accepts <fault>${fault}</fault>. It overwrites the write of ${last.client}, so an update is lost.`
+      : say`${who} accepts <fault>${fault}</fault>. It overwrites a newer value, so an update is lost.`;
   return { ...loss, text, rule };
 }
 
@@ -109,19 +111,19 @@ export function ofRefusal({ who, detail, past, decided }: AtStep<Served>, access
   const forged = highestWrite && isForged(highestWrite.detail, past) ? 'the forged ' : '';
   const isOld = !earlier && !isForged(detail, past) && token < highest && grant?.token !== token;
   const basis = byVersion
-    ? `on top of version ${byVersion.versionRead}`
-    : `with ${isOld ? 'its old ' : ''}token ${token}`;
-  const now = `${earlier ? `sent a ${access}` : `${access}s`} ${basis}`;
+    ? say`on top of version ${byVersion.versionRead}`
+    : say`with ${isOld ? 'its old ' : ''}token ${token}`;
+  const now = say`${earlier ? say`sent a ${access}` : `${access}s`} ${basis}`;
   const settled = byVersion
-    ? `is at version ${version} by now`
-    : `has already seen ${token < highest ? `${forged}token ${highest}` : 'a later request'}`;
-  const fault = `refuses the ${access}`;
+    ? say`is at version ${version} by now`
+    : say`has already seen ${token < highest ? say`${forged}token ${highest}` : say`a later request`}`;
+  const fault = say`refuses the ${access}`;
   const isFromRead = !byVersion && token < highest && !highestWrite;
   const newer = withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest);
   const also = [withToken('Grant', token), withToken('Grant', highest), newer];
   return {
-    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}<now>${now}</now>${earlier && `${earlier}, and it arrives late`}. ${who} <settled>${settled}</settled>${isFromRead ? ' in a read' : ''}, so it <fault>${fault}</fault>.`,
-    plain: `${who} refuses a ${access} from ${client} ${byVersion ? basis : `with token ${token}. The highest token that it has noted is ${highest}`}.`,
+    text: say`${client} ${isOld && grant?.client !== client ? say`has lost the lease, but ` : ''}<now>${now}</now>${earlier && say`${earlier}, and it arrives late`}. ${who} <settled>${settled}</settled>${isFromRead ? say` in a read` : ''}, so it <fault>${fault}</fault>.`,
+    plain: say`${who} refuses a ${access} from ${client} ${byVersion ? basis : say`with token ${token}. The highest token that it has noted is ${highest}`}.`,
     assumes: TOKEN_ORDER,
     title: `The ${access} is refused`,
     rule: byVersion ? isCurrentVersion : isCurrentToken,

@@ -1,5 +1,6 @@
 /** The sentences of the store: it grants, renews, denies and ends the lease. */
 
+import { say, type Words } from '#say';
 import { joined, roundedLength, secondsText } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -30,8 +31,8 @@ function exchange(request: string, answer: string, { who, event, detail }: AtSte
   ];
 }
 
-function forHowLong({ detail, world }: AtStep<LeaseStep>): string {
-  return leasesExpire(world()) ? ` for ${secondsText(detail.ttl)}` : '';
+function forHowLong({ detail, world }: AtStep<LeaseStep>): Words {
+  return leasesExpire(world()) ? say` for ${secondsText(detail.ttl)}` : '';
 }
 
 /** Renewals and denials are the subject of leases, and the background of fencing. */
@@ -42,12 +43,12 @@ function isAboutLeases({ scenario }: AtStep<LeaseStep>): boolean {
 export function ofGrant(at: AtStep<LeaseStep>): Telling {
   const { who, event, scenario, past, world } = at;
   const { client, token } = at.detail;
-  const settled = `grants the lease to ${client}`;
+  const settled = say`grants the lease to ${client}`;
   const also = exchange('Acquire', 'Grant', at);
   const focus = { ...NO_MESSAGES, also, settled: { type: 'Grant' } };
   const grant: Telling = {
-    text: `${who} <settled>${settled}</settled>${forHowLong(at)}, with token ${token}: the number of this grant.`,
-    plain: `${who} ${settled}${forHowLong(at)}, with token ${token}.`,
+    text: say`${who} <settled>${settled}</settled>${forHowLong(at)}, with token ${token}: the number of this grant.`,
+    plain: say`${who} ${settled}${forHowLong(at)}, with token ${token}.`,
     assumes: [nextToken, mayRelease],
     title: `${client} gets token ${token}`,
     weight: 'key',
@@ -57,11 +58,11 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   const former = previous?.detail.client;
   if (!former) return grant;
   if (token <= previous.detail.token && forgottenBy(who, previous.at, world(), { scenario, trace: past })) {
-    const now = `gave token ${previous.detail.token} to ${former}`;
-    const fault = `gives token ${token} to ${client}`;
+    const now = say`gave token ${previous.detail.token} to ${former}`;
+    const fault = say`gives token ${token} to ${client}`;
     return {
       ...grant,
-      text: `${who} <now>${now}</now>, but forgot that in a crash. Now it <fault>${fault}</fault>, so ${resourceOf(scenario.processes)} cannot tell which lease is newer.`,
+      text: say`${who} <now>${now}</now>, but forgot that in a crash. Now it <fault>${fault}</fault>, so ${resourceOf(scenario.processes)} cannot tell which lease is newer.`,
       rule: nextToken,
       weight: 'harm',
       focus: { ...NO_MESSAGES, also: [{ type: 'Grant', to: former, until: previous.at }, ...also], fault: also[1] },
@@ -69,8 +70,7 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   }
   if (former === client) return grant;
   if (past.steps('release', previous.id).length > 0) {
-    const now = `${former} has released the lease`;
-    const text = `<now>${now}</now>, so ${who} need not wait for it to expire. It <settled>${settled}</settled>, with token ${token}.`;
+    const text = say`<now>${former} has released the lease</now>, so ${who} need not wait for it to expire. It <settled>${settled}</settled>, with token ${token}.`;
     return {
       ...grant,
       text,
@@ -83,12 +83,12 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   const wait = { past: held, since: held.countAt(lastExtension(held)) };
   const obstacle = tellObstacles(world(), undefined, [former]) || tellHeldUp(world(), former, [who], wait);
   const isSameStore = previous.process === who;
-  const fault = `the lease of ${former} expired`;
+  const fault = say`the lease of ${former} expired`;
   const store = isSameStore ? 'The store' : 'The new leader';
   const isDenied = lastStep('deny', held, ({ id, detail }) => id > previous.id && detail.client === client);
   const text = isDenied
-    ? `${store} had to wait until <fault>${fault}</fault>. Now it <settled>${settled}</settled>, with token ${token}.`
-    : `${store} <settled>${settled}</settled>, with token ${token}: <fault>${fault}</fault> earlier.`;
+    ? say`${store} had to wait until <fault>${fault}</fault>. Now it <settled>${settled}</settled>, with token ${token}.`
+    : say`${store} <settled>${settled}</settled>, with token ${token}: <fault>${fault}</fault> earlier.`;
   const missing = obstacle && isSameStore ? { type: 'Renew', from: former, words: 'no renewal' } : undefined;
   return {
     ...grant,
@@ -111,19 +111,19 @@ export function ofRenewal(at: AtStep<LeaseStep>): Telling | undefined {
   const { client, token } = at.detail;
   if (!isAskedFor(past, event.id)) return undefined;
   const earlier = beforeStop(past, client ?? '');
-  const now = earlier ? 'asked to renew its lease' : 'renews its lease';
+  const now = earlier ? say`asked to renew its lease` : 'renews its lease';
   const focus = { ...NO_MESSAGES, also: exchange('Renew', 'Renewed', at), key: 'Renew' };
   const previous = lastStep('renew', past, ({ id }) => id < event.id && isAskedFor(past, id));
   if (!earlier && previous?.detail.token === token && previous.process !== who) {
     const text = joined([
       tellObstacles(world(), who, [previous.process]),
-      `<settled>${who} now leads the store</settled> and has a copy of the lease. So ${client} <now>${now}</now> there, and keeps it.`,
+      say`<settled>${who} now leads the store</settled> and has a copy of the lease. So ${client} <now>${now}</now> there, and keeps it.`,
     ]);
     return { text, title: 'The lease survives', assumes: [mayRenew], weight: 'key', focus };
   }
   const text = clientsJudge(at.scenario)
-    ? `${client} <now>${now}</now>${earlier}, which gives the record a new version.`
-    : `${client} <now>${now}</now>${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
+    ? say`${client} <now>${now}</now>${earlier}, which gives the record a new version.`
+    : say`${client} <now>${now}</now>${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
   return {
     text,
     title: `${client} renews`,
@@ -139,8 +139,8 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
   const focus = { chain: 1 };
   if (past.word(past.cause(event.id)) === 'Renew')
     return {
-      text: `${who} refuses to renew: it no longer has a lease for ${client} with token ${token}.`,
-      plain: `${who} refuses to renew the lease of ${client}.`,
+      text: say`${who} refuses to renew: it no longer has a lease for ${client} with token ${token}.`,
+      plain: say`${who} refuses to renew the lease of ${client}.`,
       title: 'The renewal is denied',
       rule: mayRenew,
       weight: tokenOf(world(), client ?? '') === token ? 'key' : 'detail',
@@ -151,11 +151,11 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
   if (!holder || holder === client) return undefined;
   if (isAboutLeases(at)) return ofUsualDenial(at, holder, grant.at);
   const status = world().processes.find(({ id }) => id === holder)?.status;
-  const now = `${client} is denied`;
+  const now = say`${client} is denied`;
   const denial = { title: `${client} must wait`, rule: mayGrant, focus };
   if (status === 'up') {
     const role = lastStep('role', past, ({ process }) => process === holder);
-    const text = `<now>${now}</now>. ${holder} no longer uses the lease, but the store still keeps it for ${holder}.`;
+    const text = say`<now>${now}</now>. ${holder} no longer uses the lease, but the store still keeps it for ${holder}.`;
     return role?.detail.role === 'waiting' && role.id > grant.id ? { ...denial, text } : undefined;
   }
   if (status === 'crashed' && event.at - lastExtension(past) > ttl && !leasesExpire(world())) {
@@ -163,32 +163,31 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
     if (isCut(world(), holder, who))
       return {
         ...denial,
-        text: `<now>${now}</now>. This lease never expires, so the store still keeps it for ${holder}, whose link to the store is cut.`,
+        text: say`<now>${now}</now>. This lease never expires, so the store still keeps it for ${holder}, whose link to the store is cut.`,
       };
-    const fault = `${holder} has crashed with the lease`;
     return {
-      text: `<fault>${fault}</fault>, and cannot release it. This lease never expires, so <now>${now}</now> and nobody may write.`,
+      text: say`<fault>${holder} has crashed with the lease</fault>, and cannot release it. This lease never expires, so <now>${now}</now> and nobody may write.`,
       title: 'The lease is stuck',
       weight: 'harm',
       focus: { ...focus, key: 'Deny', missing: { type: 'Release', from: holder, words: 'no release' } },
     };
   }
-  const text = `<now>${now}</now>. ${holder} is ${status === 'crashed' ? 'down' : status}, but the store still keeps the lease for it.`;
+  const text = say`<now>${now}</now>. ${holder} is ${status === 'crashed' ? 'down' : status}, but the store still keeps the lease for it.`;
   return { ...denial, text, weight: status === 'crashed' ? 'turn' : 'detail' };
 }
 
 function ofUsualDenial(at: AtStep<LeaseStep>, holder: string, since: number): Telling {
   const { client, ttl } = at.detail;
   const hasRenewed = lastExtension(at.past) > since;
-  const settled = `${holder} ${hasRenewed ? 'has renewed in time' : 'holds the lease'}`;
-  const now = `${client} is denied`;
-  const limit = leasesExpire(at.world()) && `A lease expires after ${secondsText(ttl)} unless it is renewed.`;
+  const settled = say`${holder} ${hasRenewed ? say`has renewed in time` : 'holds the lease'}`;
+  const now = say`${client} is denied`;
+  const limit = leasesExpire(at.world()) && say`A lease expires after ${secondsText(ttl)} unless it is renewed.`;
   const types = ['Grant', 'Renew', 'Write'];
   const held: MessageQuery = { type: types, since, where: (_, from, to) => from === holder || to === holder };
   const also = [...types.map((type) => ({ ...held, type })), ...exchange('Acquire', 'Deny', at)];
   return {
-    text: joined([limit, `<settled>${settled}</settled>, so only it may write, and <now>${now}</now>.`]),
-    plain: `The store keeps the lease for ${holder}, and ${now}.`,
+    text: joined([limit, say`<settled>${settled}</settled>, so only it may write, and <now>${now}</now>.`]),
+    plain: say`The store keeps the lease for ${holder}, and ${now}.`,
     assumes: [leaseEnd, stillValid],
     title: `${client} ${hasRenewed ? 'still waits' : 'is denied'}`,
     rule: mayGrant,
@@ -204,11 +203,11 @@ export function ofExpiry({ who, event, past, detail: { client, ttl } }: AtStep<L
   if (age < ttl || (asked && event.at - asked.at < ttl) || hasJustResumed(past, who))
     return {
       ...expiry,
-      text: `${who} ends the lease of ${client}, ${roundedLength(age)} after it was last granted or renewed.`,
+      text: say`${who} ends the lease of ${client}, ${roundedLength(age)} after it was last granted or renewed.`,
     };
   return {
     ...expiry,
-    text: `<fault>No renewal</fault> has come from ${client} for ${secondsText(ttl)}, so ${who} <now>ends its lease</now>.`,
+    text: say`<fault>No renewal</fault> has come from ${client} for ${secondsText(ttl)}, so ${who} <now>ends its lease</now>.`,
     focus: { ...NO_MESSAGES, missing: { type: 'Renew', from: client ?? [], words: 'no renewal' } },
   };
 }

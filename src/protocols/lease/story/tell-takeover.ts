@@ -1,4 +1,5 @@
 /** The sentences of a lease whose expiry the clients judge. */
+import { say } from '#say';
 import { exactLength, roundedLength } from '../../../core/base/words.ts';
 import { type AtArrival, type AtStep, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { type LeaseRecord, type LeaseStep, lastStep } from '../algorithm/messages.ts';
@@ -17,15 +18,13 @@ export function ofRecord({
   const unchangedFor = Number(decision.facts.unchangedFor);
   const reading = { rule: mayTakeOver, despite: [mayTakeOver], focus: { chain: 2 } };
   if (!decision.result && unchangedFor === 0) {
-    const now = 'starts to count on its own clock';
-    const text = `${who} reads the lease record: ${holder} has it, at version ${version}. That version is new to ${who}, so it <now>${now}</now>.`;
+    const text = say`${who} reads the lease record: ${holder} has it, at version ${version}. That version is new to ${who}, so it <now>starts to count on its own clock</now>.`;
     const weight = withStatus(world(), 'up', [holder]).length > 0 ? 'turn' : 'key';
     return { ...reading, text, title: `${who} sees version ${version}`, weight };
   }
-  const seen = `By its own clock, ${who} has seen version ${version} for ${roundedLength(unchangedFor)}, and a lease lasts ${exactLength(Number(decision.facts.ttl))}.`;
-  if (!decision.result) return { ...reading, text: `${seen} It waits.`, title: `${who} waits`, weight: 'detail' };
-  const now = 'judges the lease expired';
-  const text = `${seen} It <now>${now}</now>, and tries a compare-and-swap.`;
+  const seen = say`By its own clock, ${who} has seen version ${version} for ${roundedLength(unchangedFor)}, and a lease lasts ${exactLength(Number(decision.facts.ttl))}.`;
+  if (!decision.result) return { ...reading, text: say`${seen} It waits.`, title: `${who} waits`, weight: 'detail' };
+  const text = say`${seen} It <now>judges the lease expired</now>, and tries a compare-and-swap.`;
   return { ...reading, text, title: `${who} judges it expired`, weight: 'key' };
 }
 
@@ -38,11 +37,11 @@ export function ofSwap({
 }: AtStep<LeaseStep>): Telling | undefined {
   const decision = decided(maySwap);
   if (decision === undefined) return undefined;
-  const settled = `${client} gets the lease, with token ${token}`;
+  const settled = say`${client} gets the lease, with token ${token}`;
   const isFirst = lastStep('grant', past, ({ id }) => id < event.id) === undefined;
   return {
-    text: `The lease record is still at version ${decision.facts.version}, so the compare-and-swap succeeds. <settled>${settled}</settled>.${isFirst ? ` ${who} does not time it.` : ''}`,
-    plain: `${who} overwrites the lease record. ${settled}.`,
+    text: say`The lease record is still at version ${decision.facts.version}, so the compare-and-swap succeeds. <settled>${settled}</settled>.${isFirst ? say` ${who} does not time it.` : ''}`,
+    plain: say`${who} overwrites the lease record. ${settled}.`,
     title: `${client} gets token ${token}`,
     rule: maySwap,
     despite: [nextToken],
@@ -54,9 +53,8 @@ export function ofSwap({
 export function ofFailedSwap({ detail: { client }, decided }: AtStep<LeaseStep>): Telling | undefined {
   const decision = decided(maySwap);
   if (decision?.result !== false) return undefined;
-  const fault = 'the compare-and-swap fails';
   return {
-    text: `${client} expects version ${decision.facts.expected}, but the lease record is at version ${decision.facts.version}, so <fault>${fault}</fault>.`,
+    text: say`${client} expects version ${decision.facts.expected}, but the lease record is at version ${decision.facts.version}, so <fault>the compare-and-swap fails</fault>.`,
     title: 'The swap fails',
     rule: maySwap,
     weight: 'key',

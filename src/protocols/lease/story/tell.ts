@@ -1,4 +1,5 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import { narration, type Occasion, stateIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
@@ -14,7 +15,7 @@ import { ofFailedSwap, ofRecord, ofSwap } from './tell-takeover.ts';
 export const tell = narration<typeof messages, typeof steps>({
   roles: {
     leader: ({ who }) => ({
-      text: `${who} is elected leader of the store. A lease that is in its log stays with its holder.`,
+      text: say`${who} is elected leader of the store. A lease that is in its log stays with its holder.`,
       title: `${who} leads`,
       weight: 'key',
       focus: NO_MESSAGES,
@@ -26,8 +27,8 @@ export const tell = narration<typeof messages, typeof steps>({
     renew: ofRenewal,
     deny: (at) => ofFailedSwap(at) ?? ofDenial(at),
     release: ({ who, detail: { client } }) => ({
-      text: `${client} <now>gives the lease back</now>, so it is free again.`,
-      plain: `${who} gets a release from ${client}, and frees the lease.`,
+      text: say`${client} <now>gives the lease back</now>, so it is free again.`,
+      plain: say`${who} gets a release from ${client}, and frees the lease.`,
       assumes: [mayRelease],
       title: `${client} releases`,
       focus: { chain: 1 },
@@ -50,35 +51,35 @@ export const tell = narration<typeof messages, typeof steps>({
 function ofStart({ event, scenario, world }: Occasion): Telling | undefined {
   if (event.at > 0) return undefined;
   const holders = playing('holder', scenario.processes);
-  const who = holders.length > 4 ? `${holders.length} clients` : listOf(holders);
-  const limit = leasesExpire(world()) ? 'is a lock with a time limit' : 'never expires in this run';
-  const text = `${who} ${holders.length === 1 ? 'wants' : 'want'} to write. A writer must hold the lease, which ${limit}.`;
+  const who = holders.length > 4 ? say`${holders.length} clients` : listOf(holders);
+  const limit = leasesExpire(world()) ? say`is a lock with a time limit` : say`never expires in this run`;
+  const text = say`${who} ${holders.length === 1 ? 'wants' : 'want'} to write. A writer must hold the lease, which ${limit}.`;
   return { text, title: 'Who may write?', focus: NO_MESSAGES };
 }
 
 function ofCrash({ who, world, past, scenario, decided }: Occasion): Telling | undefined {
   if (withStatus(world(), 'crashed', [who]).length === 0) return undefined;
-  const fault = `${who} crashes`;
+  const fault = say`${who} crashes`;
   if (holdsLease(who, world(), past))
     return {
-      text: `<fault>${fault}</fault> with the lease. The store does not know.`,
-      consequence: `${who} had the lease.`,
+      text: say`<fault>${fault}</fault> with the lease. The store does not know.`,
+      consequence: say`${who} had the lease.`,
       weight: 'key',
     };
   const store = stateIn(storeMachine, world(), who);
   if (store === undefined) return undefined;
-  if (decided(keepsHolder)?.departs) return { text: `<fault>${fault}</fault>. It forgets what it has granted.` };
+  if (decided(keepsHolder)?.departs) return { text: say`<fault>${fault}</fault>. It forgets what it has granted.` };
   if (store.part === 'store')
-    return { text: `<fault>${fault}</fault>. While it is down, it can neither grant nor renew a lease.` };
+    return { text: say`<fault>${fault}</fault>. While it is down, it can neither grant nor renew a lease.` };
   const stores = storesOf(scenario.processes);
   const up = withStatus(world(), 'up', stores).length;
-  const consequence = `The store has ${up} of ${stores.length} members running, which is ${2 * up > stores.length ? 'still' : 'not'} a majority.`;
-  return { text: `<fault>${fault}</fault>. ${consequence}`, consequence };
+  const consequence = say`The store has ${up} of ${stores.length} members running, which is ${2 * up > stores.length ? 'still' : 'not'} a majority.`;
+  return { text: say`<fault>${fault}</fault>. ${consequence}`, consequence };
 }
 
 function ofPause({ who, world, past }: Occasion): Telling | undefined {
   if (!holdsLease(who, world(), past)) return undefined;
   return {
-    text: `<fault>${who} is paused</fault> while it holds the lease. It cannot renew it, nor notice that time passes.`,
+    text: say`<fault>${who} is paused</fault> while it holds the lease. It cannot renew it, nor notice that time passes.`,
   };
 }

@@ -1,4 +1,5 @@
 /** The lease of a silent holder expires. Writes need the store and the resource. */
+import { say } from '#say';
 import { exactLength, timeText } from '../../../core/base/words.ts';
 import {
   type Fault,
@@ -44,7 +45,7 @@ export const tolerance: Tolerance = {
         at,
         process,
         without: [former],
-        text: `The lease of ${former} expires by itself, and ${detail.client} gets it at ${timeText(at)}.`,
+        text: say`The lease of ${former} expires by itself, and ${detail.client} gets it at ${timeText(at)}.`,
       };
     }),
   ofClock: ({ kind }, { scenario }) =>
@@ -69,17 +70,19 @@ function ofFault(fault: Fault, { scenario, trace, world, hit, hitsOnly }: Faulte
   const last = hit.at(-1) ?? 0;
   const expires = !scenario.flaws.includes('never-expire');
   const isBack = 'until' in fault && renewal.at >= (fault.until ?? Infinity);
-  const lasts = `The lease lasts ${exactLength(options.ttl)}`;
+  const lasts = say`The lease lasts ${exactLength(options.ttl)}`;
   const stopped = silences(fault) ? fault.process : undefined;
   if (stopped === holder)
-    return fault.kind !== 'crash' && expires && isBack && `${lasts}, and ${holder} is back in time to renew it.`;
+    return fault.kind !== 'crash' && expires && isBack && say`${lasts}, and ${holder} is back in time to renew it.`;
   const rivals = playing('holder', scenario.processes).filter((id) => id !== holder);
   const rival = rivals.find((id) =>
     stopped ? id === stopped : hit.length > 0 && hit.every((send) => Object.values(endsOf(trace, send)).includes(id)),
   );
   const role = rival && lastStep('role', trace, ({ process, at }) => process === rival && at <= fault.at)?.detail.role;
   if (rival && role !== 'holder' && hit.every((id) => !UPDATING.includes(trace.word(id))))
-    return ifHarmless(`${rival} only waits for the lease, and ${holder}, which has it, needs nothing from ${rival}.`);
+    return ifHarmless(
+      say`${rival} only waits for the lease, and ${holder}, which has it, needs nothing from ${rival}.`,
+    );
   if (
     fault.kind === 'drop' &&
     hitsOnly(...UPDATING) &&
@@ -87,13 +90,13 @@ function ofFault(fault: Fault, { scenario, trace, world, hit, hitsOnly }: Faulte
     writes.some(({ id, detail }) => trace.cause(trace.cause(id)) > last && detail.client === holder) &&
     Object.values(endsOf(trace, first)).includes(holder)
   )
-    return `The lease does not depend on the resource, so ${holder} keeps it and goes on with its next update.`;
+    return say`The lease does not depend on the resource, so ${holder} keeps it and goes on with its next update.`;
   const hitsRenewal = hit.some((id) => ['Renew', 'Renewed'].includes(trace.word(id)));
   const hitsStore = hitsRenewal && hitsOnly('Renew', 'Renewed', 'Acquire', 'Deny');
   return (
     hitsStore &&
     expires &&
     renewal.id > last &&
-    `${lasts}, so ${holder} has time to try again, and renews it before it expires.`
+    say`${lasts}, so ${holder} has time to try again, and renews it before it expires.`
   );
 }

@@ -1,5 +1,6 @@
 /** A lease is there so that somebody can write. Says how well that went, and who waits for what. */
 
+import { say, type Words } from '#say';
 import { exactLength, timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -28,7 +29,7 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
   const times = acceptedWrites(trace).map(({ at }) => at);
   const last = times.at(-1);
   const clients = withStatus(world, 'up', playing('holder', scenario.processes));
-  const outage = last === undefined ? 'No write succeeds.' : `No write succeeds after ${timeText(last)}.`;
+  const outage = last === undefined ? 'No write succeeds.' : say`No write succeeds after ${timeText(last)}.`;
   return [
     {
       id: 'writes',
@@ -104,63 +105,63 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
   const resource = resourceOf(scenario.processes);
   const store = stateIn(storeMachine, world, stores[0]);
   const owner = store?.part === 'store' ? store.holder : currentGrant(trace)?.detail.client;
-  const majority = `${Math.floor(stores.length / 2) + 1} of its ${stores.length} members`;
+  const majority = say`${Math.floor(stores.length / 2) + 1} of its ${stores.length} members`;
   const reached = inReach(world, who, stores);
   if (who === resource) return undefined;
   if (stores.includes(who)) {
     if (2 * reached.length <= stores.length)
-      return { text: `To grant or renew a lease, the store needs ${majority}.`, needs: stores };
+      return { text: say`To grant or renew a lease, the store needs ${majority}.`, needs: stores };
     const end = clientsJudge(scenario) ? ' or taken over' : ' or expires';
     return owner
       ? {
-          text: `The store keeps the lease for ${owner} until it is released${leasesExpire(world) ? end : ''}.`,
+          text: say`The store keeps the lease for ${owner} until it is released${leasesExpire(world) ? end : ''}.`,
           needs: [owner],
         }
       : undefined;
   }
   const hasToken = tokenOf(world, who) > 0;
   if (hasToken && inReach(world, who, [resource]).length === 0)
-    return { text: `${who} has a token, but needs ${resource} to write.`, needs: [resource] };
+    return { text: say`${who} has a token, but needs ${resource} to write.`, needs: [resource] };
   const via = reached.find((id) => 2 * inReach(world, id, stores).length > stores.length);
   if (via === undefined) {
     if (owner === who && !leasesExpire(world))
-      return { text: `The lease of ${who} never expires, so nobody else gets it.`, needs: stores };
-    const text = `${who} needs the store to ${hasToken ? 'renew' : 'get'} the lease`;
+      return { text: say`The lease of ${who} never expires, so nobody else gets it.`, needs: stores };
+    const text = say`${who} needs the store to ${hasToken ? 'renew' : 'get'} the lease`;
     return reached[0] === undefined
-      ? { text: `${text}.`, needs: stores }
-      : { text: `${text}, and the store needs ${majority}.`, needs: stores, via: reached[0] };
+      ? { text: say`${text}.`, needs: stores }
+      : { text: say`${text}, and the store needs ${majority}.`, needs: stores, via: reached[0] };
   }
   const tooShort = tellShortLease(who, world, trace);
-  if (tooShort) return { text: tooShort, assumes: [leaseEnd, stillValid], plain: `${who} has not written.` };
+  if (tooShort) return { text: tooShort, assumes: [leaseEnd, stillValid], plain: say`${who} has not written.` };
   const refusal = tellRefusal(who, trace);
   if (refusal && (hasToken || owner === who)) return { text: refusal };
   if (hasToken) return undefined;
   const grantee = lastStep('grant', trace)?.detail.client;
-  const subject = grantee && tokenOf(world, grantee) === 0 ? `The last grant was for ${grantee}, which` : who;
-  const idle = { assumes: [leaseEnd, stillValid], plain: `${subject} has no lease that it takes to be valid.` };
+  const subject = grantee && tokenOf(world, grantee) === 0 ? say`The last grant was for ${grantee}, which` : who;
+  const idle = { assumes: [leaseEnd, stillValid], plain: say`${subject} has no lease that it takes to be valid.` };
   return owner && owner !== who
-    ? { ...idle, text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
-    : { ...idle, text: `${who} waits for a grant of the lease.`, needs: [resource] };
+    ? { ...idle, text: say`${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
+    : { ...idle, text: say`${who} waits for a grant of the lease.`, needs: [resource] };
 }
 
 /** Leases were granted, but each ended before its first update or renewal was due. */
-function tellShortLease(who: ProcessId, world: World, trace: Trace): string | undefined {
+function tellShortLease(who: ProcessId, world: World, trace: Trace): Words | undefined {
   const options = stateIn(holderMachine, world, who)?.options;
   if (!options || options.ttl > Math.min(options.interval, options.renewEvery)) return undefined;
   if (trace.steps('grant').length < 2 || trace.steps('read').length > 0) return undefined;
-  return `A lease of ${exactLength(options.ttl)} expires before the holder’s first update, which is due after ${exactLength(options.interval)}.`;
+  return say`A lease of ${exactLength(options.ttl)} expires before the holder’s first update, which is due after ${exactLength(options.interval)}.`;
 }
 
 /** The resource's latest word to the client, if it has refused the newest token. */
-function tellRefusal(who: ProcessId, trace: Trace): string | undefined {
+function tellRefusal(who: ProcessId, trace: Trace): Words | undefined {
   const [last] = (['read', 'write'] as const)
     .flatMap((name) => lastStep(name, trace, ({ detail }) => detail.client === who) ?? [])
     .sort((a, b) => b.id - a.id);
   if (last === undefined || last.detail.accepted) return undefined;
   const forged = lastStep('write', trace.prefix(last.id), ({ detail }) => detail.accepted)?.detail;
   if (forged && forged.token > last.detail.token && isForged(forged, trace))
-    return `${last.process} has accepted the forged token ${forged.token}, so it refuses the lower token ${last.detail.token} of ${who}.`;
+    return say`${last.process} has accepted the forged token ${forged.token}, so it refuses the lower token ${last.detail.token} of ${who}.`;
   const grant = currentGrant(trace.prefix(last.id))?.detail;
   const isHolder = grant?.client === who && grant.token === last.detail.token;
-  return isHolder ? `${last.process} refused the last request of ${who}, although ${who} had the lease.` : undefined;
+  return isHolder ? say`${last.process} refused the last request of ${who}, although ${who} had the lease.` : undefined;
 }

@@ -1,4 +1,5 @@
 /** What the link has done to all items of the run. */
+import { say } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Risk, type World } from '../../../core/sim/define.ts';
 import { deceived, skipped } from '../claims/claims.ts';
@@ -46,6 +47,6 @@ function blockedStream({ trace, scenario }: EndedRun): OutcomeTelling | undefine
   const hole = items.find(({ fate }) => fate === 'missing');
   if (!hole || countOf(items, 'held') === 0) return undefined;
   const fault = strings.lostForGood(hole.number);
-  const text = joined([`<fault>${fault}</fault>`, strings.staysBlocked(scenario.processes[1] ?? '')]);
+  const text = joined([say`<fault>${fault}</fault>`, strings.staysBlocked(scenario.processes[1] ?? '')]);
   return { result: 'allowed', text, focus: { sends: [hole.send] }, isKey: true };
 }

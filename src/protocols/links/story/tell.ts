@@ -1,5 +1,6 @@
 /** The moments of a stream: what the link has done to an item. */
 
+import { say } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -82,8 +83,8 @@ function ofDuplicate({ who, past, detail: { number, from } }: AtStep<Accepted>):
   return {
     ...duplicate,
     text: strings.losesAndDuplicates(
-      `<fault>${strings.wasLost(lost.number)}</fault>`,
-      `<now>${strings.comesTwice(number)}</now>`,
+      say`<fault>${strings.wasLost(lost.number)}</fault>`,
+      say`<now>${strings.comesTwice(number)}</now>`,
     ),
     focus,
   };

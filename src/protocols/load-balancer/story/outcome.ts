@@ -1,5 +1,6 @@
 /** How the requests ended, and what a broken breaker has done to them. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import { hasDeparted } from '../../../core/sim/changes/first-departures.ts';
 import {
@@ -27,7 +28,7 @@ import { tellBottleneck, tellLeaders } from './tell-leaders.ts';
 import { ejectedServers, jobsOf, underWayIn } from './work.ts';
 
 const UNANNOUNCED: Risk = {
-  text: `${BALANCER} gets no warning of a GC pause, so it can send a request to a server that has stopped.`,
+  text: say`${BALANCER} gets no warning of a GC pause, so it can send a request to a server that has stopped.`,
   damage: heldByGc.id,
 };
 
@@ -51,14 +52,14 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       ? (bottleneck ?? tellLeaders(state, run.trace))
       : (!collects || ejectedServers(run).length > 0) && tellEjections(world, run),
     collects && tellPauses(run.trace),
-    underWay > 0 && `Not counted: ${count(underWay, 'request')} still under way.`,
+    underWay > 0 && say`Not counted: ${count(underWay, 'request')} still under way.`,
   ]);
   // Without an ejection, the whole chart says more than any one moment.
   const isKey = ejectedServers(run).length === 0;
   if (done === 0) return { result: 'open', text: 'No request has succeeded yet.', safe, isKey };
-  const plain = `${count(done, 'request')} succeeded, and none failed.`;
+  const plain = say`${count(done, 'request')} succeeded, and none failed.`;
   if (bottleneck !== undefined && done + underWay === jobs.length)
-    return { result: 'allowed', text: `${bottleneck} No other server can take them.`, isKey };
+    return { result: 'allowed', text: say`${bottleneck} No other server can take them.`, isKey };
   if (collects && heldByPauses(run.trace) > 0) {
     // Failed requests are told after this, and matter more than response times.
     const times = done + underWay === jobs.length && tellResponseTimes(run.trace);
@@ -67,15 +68,15 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (collects)
     return {
       result: 'fine',
-      text: `No request failed. ${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`,
+      text: say`No request failed. ${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`,
       safe,
       isKey,
       risk: state.options.gc === 'unannounced' && run.trace.steps('collect').length > 0 ? UNANNOUNCED : undefined,
     };
-  return { result: 'fine', text: `${plain} ${safe}`, assumes: [panics], plain, safe, isKey };
+  return { result: 'fine', text: say`${plain} ${safe}`, assumes: [panics], plain, safe, isKey };
 }
 
-function tellStuck(world: World, run: EndedRun): string | undefined {
+function tellStuck(world: World, run: EndedRun): Words | undefined {
   const state = balancerIn(world);
   if (!isUp(world, BALANCER) || isPanic(phasesOf(state.backends), state)) return undefined;
   const stuck = state.backends.find(
@@ -84,30 +85,30 @@ function tellStuck(world: World, run: EndedRun): string | undefined {
   if (stuck === undefined) return undefined;
   // A changed rule that would refuse the next probe has done no harm yet.
   if (!hasDeparted(run) && stuck.breaker.probes < state.options.permittedNumberOfCallsInHalfOpenState) return undefined;
-  return `The breaker for ${stuck.server} is stuck half-open: it has not decided, and allows no more probes.`;
+  return say`The breaker for ${stuck.server} is stuck half-open: it has not decided, and allows no more probes.`;
 }
 
-function tellBlameless(run: EndedRun): string | undefined {
+function tellBlameless(run: EndedRun): Words | undefined {
   const failures = stepsIn('finish', run.trace).filter(({ detail }) => detail.result !== 'ok');
   const blameless = ejectedServers(run).find((id) => failures.every(({ detail }) => detail.server !== id));
-  return blameless && `${blameless} was ejected, although none of its requests failed.`;
+  return blameless && say`${blameless} was ejected, although none of its requests failed.`;
 }
 
-function tellEjections(world: World, run: EndedRun): string {
+function tellEjections(world: World, run: EndedRun): Words {
   const ejected = ejectedServers(run);
   if (ejected.length === 0) return 'No breaker opened.';
   const { backends } = balancerIn(world);
   if (stepsIn('breaker', run.trace).some(({ detail }) => isPanic(detail.phases, balancerIn(world))))
-    return `Too few breakers stayed closed, so ${BALANCER} went into panic mode.`;
+    return say`Too few breakers stayed closed, so ${BALANCER} went into panic mode.`;
   const untested = backends.find(({ breaker, unanswered }) => breaker.phase === 'half-open' && unanswered === 0);
   if (untested !== undefined && isUp(world, BALANCER) && loadAt(run.trace, world.at) === 0)
-    return `Without requests as probes, the breaker for ${untested.server} stays half-open.`;
+    return say`Without requests as probes, the breaker for ${untested.server} stays half-open.`;
   const who =
     ejected.length === backends.length
       ? 'Every server was'
       : `${listOf(ejected)} ${ejected.length === 1 ? 'was' : 'were'}`;
   const isOver = phasesOf(backends).every((phase) => phase === 'closed');
-  return `${who} ejected${isOver ? ' for a while' : ''}.`;
+  return say`${who} ejected${isOver ? say` for a while` : ''}.`;
 }
 
 function tellIgnoredErrors(world: World, { scenario, trace }: EndedRun): OutcomeTelling | undefined {
@@ -117,9 +118,9 @@ function tellIgnoredErrors(world: World, { scenario, trace }: EndedRun): Outcome
   const errors = calls.filter(({ server, end }) => server === failing && end?.result === 'error').length;
   if (errors === 0) return undefined;
   const attracts = prefersIdle(balancerIn(world).options) && errors * servers.length > calls.length;
-  const fault = `${calls.filter(({ server }) => server === failing).length} of ${calls.length} requests`;
-  const text = `${failing} answers with errors at once${attracts ? ', so it looks least busy' : ''}. It got <fault>${fault}</fault>, and its breaker ignores the errors.`;
-  const plain = `${failing} answers with errors at once, and got ${fault}.`;
+  const fault = say`${calls.filter(({ server }) => server === failing).length} of ${calls.length} requests`;
+  const text = say`${failing} answers with errors at once${attracts ? say`, so it looks least busy` : ''}. It got <fault>${fault}</fault>, and its breaker ignores the errors.`;
+  const plain = say`${failing} answers with errors at once, and got ${fault}.`;
   return { result: 'allowed', text, assumes: [isFailure, hasEnoughResults, opens], plain };
 }
 
@@ -129,15 +130,17 @@ function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefine
   const limit = rounds * balancerIn(world).options.permittedNumberOfCallsInHalfOpenState;
   if (probes.length <= limit) return undefined;
   const servers = listOf([...new Set(probes.map(({ server }) => server))].sort());
-  const now = `${probes.length} probes instead of ${limit}`;
+  const now = say`${probes.length} probes instead of ${limit}`;
   const failed = probes.filter(hasFailed).length;
   const waiting = probes.filter(({ end }) => end === undefined).length;
-  const harm = { result: 'allowed', assumes: [mayProbe], plain: `${servers} got ${now}.` } as const;
+  const harm = { result: 'allowed', assumes: [mayProbe], plain: say`${servers} got ${now}.` } as const;
   if (failed + waiting === 0)
-    return { ...harm, text: `Without a limit, ${servers} got <now>${now}</now>. All succeeded.` };
+    return { ...harm, text: say`Without a limit, ${servers} got <now>${now}</now>. All succeeded.` };
   const fault =
-    failed > 0 ? `${failed} of them failed` : `${waiting} of them ${waiting === 1 ? 'has' : 'have'} no answer yet`;
-  const text = `Without a limit, ${servers} got <now>${now}</now>. Probes are real requests, and <fault>${fault}</fault>.`;
+    failed > 0
+      ? say`${failed} of them failed`
+      : say`${waiting} of them ${waiting === 1 ? 'has' : 'have'} no answer yet`;
+  const text = say`Without a limit, ${servers} got <now>${now}</now>. Probes are real requests, and <fault>${fault}</fault>.`;
   return { ...harm, text };
 }
 
@@ -147,6 +150,6 @@ function tellUnused(world: World): OutcomeTelling {
   const [unused] = inReach(world, BALANCER, open);
   if (unused === undefined || isPanic(phasesOf(state.backends), state))
     return { result: 'allowed', text: 'A breaker is still open after its wait, so no probe tests its server.' };
-  const text = `${unused} is running, but no probe tests it. So <fault>its breaker stays open</fault>, and it gets no requests.`;
+  const text = say`${unused} is running, but no probe tests it. So <fault>its breaker stays open</fault>, and it gets no requests.`;
   return { result: 'allowed', text };
 }

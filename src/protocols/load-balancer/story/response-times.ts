@@ -1,4 +1,5 @@
 /** How long the client waited for its answers. */
+import { say, type Words } from '#say';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { Micros, Trace, TrueTime } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -29,10 +30,10 @@ export function responsesSince(trace: Trace, since: TrueTime): readonly Response
   });
 }
 
-export function tellResponseTimes(trace: Trace): string {
+export function tellResponseTimes(trace: Trace): Words {
   const times = responsesSince(trace, 0)
     .map(({ time }) => time)
     .sort((a, b) => a - b);
   const rank = (share: number) => roundedLength(times[Math.ceil(share * times.length) - 1] ?? 0);
-  return `The median response time is ${rank(0.5)}, and the ${times.length < FOR_PERCENTILE ? 'longest' : '99th percentile'} ${rank(0.99)}.`;
+  return say`The median response time is ${rank(0.5)}, and the ${times.length < FOR_PERCENTILE ? 'longest' : say`99th percentile`} ${rank(0.99)}.`;
 }

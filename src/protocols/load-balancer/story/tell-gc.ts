@@ -1,4 +1,5 @@
 /** The sentences on GC pauses and draining. */
+import { say, type Words } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import type { AtStep, Occasion, ProcessId, Telling, Trace, TrueTime } from '../../../core/sim/define.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
@@ -16,12 +17,12 @@ export const gcSteps = {
     const state = balancerIn(world());
     const hasOthers = state.backends.some(({ drain, breaker }) => drain === null && permits(breaker));
     const reaction = hasLeaders(state)
-      ? 'But only the leader can serve its requests, so they cannot go elsewhere.'
+      ? say`But only the leader can serve its requests, so they cannot go elsewhere.`
       : hasOthers
-        ? `${who} drains it: new requests go to other servers.`
-        : `But ${who} counts no other server as healthy and ready.`;
+        ? say`${who} drains it: new requests go to other servers.`
+        : say`But ${who} counts no other server as healthy and ready.`;
     return {
-      text: `${server} has warned that it needs a GC pause soon. ${reaction}`,
+      text: say`${server} has warned that it needs a GC pause soon. ${reaction}`,
       title: `${server} warns of GC`,
       weight: 'key',
       rule: mayDrain,
@@ -34,22 +35,23 @@ export const gcSteps = {
     const state = balancerIn(world());
     const text = joined([
       isPlanned
-        ? `${who} begins its <now>GC pause</now>, as ${BALANCER} told it to.`
-        : `The heap of ${who} is full, so it stops for a <now>GC pause</now>.`,
+        ? say`${who} begins its <now>GC pause</now>, as ${BALANCER} told it to.`
+        : say`The heap of ${who} is full, so it stops for a <now>GC pause</now>.`,
       state.options.gc === 'unannounced'
-        ? `Nothing tells ${BALANCER}.`
+        ? say`Nothing tells ${BALANCER}.`
         : !isPlanned && backendOf(state, who).drain === null && 'It is not drained.',
-      waiting > 0 ? `Its queue holds ${count(waiting, 'request')}.` : isPlanned && 'Its queue is empty.',
+      waiting > 0 ? say`Its queue holds ${count(waiting, 'request')}.` : isPlanned && 'Its queue is empty.',
     ]);
     return { text, title: `GC pause at ${who}`, focus };
   },
 
   collected({ who, detail: { waiting } }: AtStep<Queued>): Telling {
-    const ends = `The GC pause of ${who} ends.`;
-    if (waiting === 0) return { text: `${ends} No request had to wait for it.`, title: 'Nobody waited for GC', focus };
+    const ends = say`The GC pause of ${who} ends.`;
+    if (waiting === 0)
+      return { text: say`${ends} No request had to wait for it.`, title: 'Nobody waited for GC', focus };
     const fault = count(waiting, 'request');
     return {
-      text: `${ends} It has held up <fault>${fault}</fault>.`,
+      text: say`${ends} It has held up <fault>${fault}</fault>.`,
       title: 'Requests waited for GC',
       weight: 'key',
       focus,
@@ -59,21 +61,25 @@ export const gcSteps = {
   undrain({ who, detail: { server, isReported } }: AtStep<AtServer & { readonly isReported: boolean }>): Telling {
     const title = `${server}: drain ends`;
     return isReported
-      ? { text: `${server} has reported the end of a GC pause, so ${who} stops draining it.`, title, weight: 'detail' }
+      ? {
+          text: say`${server} has reported the end of a GC pause, so ${who} stops draining it.`,
+          title,
+          weight: 'detail',
+        }
       : {
-          text: `${who} has no report of a finished GC pause from ${server}. It stops waiting, and ends the drain.`,
+          text: say`${who} has no report of a finished GC pause from ${server}. It stops waiting, and ends the drain.`,
           title,
         };
   },
 };
 
 /** A sentence if the server was in a GC pause between `since` and now. */
-export function tellPauseSince(server: ProcessId, since: TrueTime, { past, world }: Occasion): string | undefined {
+export function tellPauseSince(server: ProcessId, since: TrueTime, { past, world }: Occasion): Words | undefined {
   if (balancerIn(world()).options.gc === 'off') return undefined;
   if (world().processes.some(({ id, snapshot }) => id === server && snapshot.value === 'collecting'))
-    return `${server} is in a GC pause.`;
+    return say`${server} is in a GC pause.`;
   const [last] = stepsIn('collected', past, { process: server, latest: 1 });
-  return last !== undefined && last.at > since ? `${server} has just had a GC pause.` : undefined;
+  return last !== undefined && last.at > since ? say`${server} has just had a GC pause.` : undefined;
 }
 
 /** Counts at the end of each pause, so a request that waits through two counts twice. */
@@ -81,9 +87,10 @@ export function heldByPauses(trace: Trace): number {
   return stepsIn('collected', trace).reduce((sum, { detail }) => sum + detail.waiting, 0);
 }
 
-export function tellPauses(trace: Trace): string {
+export function tellPauses(trace: Trace): Words {
   const pauses = trace.steps('collected').length;
-  if (pauses === 0) return trace.steps('collect').length === 0 ? 'No server had a GC pause.' : 'No GC pause has ended.';
+  if (pauses === 0)
+    return trace.steps('collect').length === 0 ? say`No server had a GC pause.` : say`No GC pause has ended.`;
   const held = heldByPauses(trace);
-  return `In ${count(pauses, 'GC pause')}, ${held === 0 ? 'no request' : count(held, 'request')} had to wait.`;
+  return say`In ${count(pauses, 'GC pause')}, ${held === 0 ? 'no request' : count(held, 'request')} had to wait.`;
 }

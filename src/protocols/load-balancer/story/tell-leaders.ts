@@ -1,4 +1,5 @@
 /** The sentences on leaders: their load, and how much fails with one of them. */
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -28,8 +29,8 @@ export function tellLeaderForward({ who, past, world, detail }: AtStep<Forward>)
     const { partitions } = balancerIn(world()).options;
     const text =
       partitions === 1
-        ? `${server} is the only leader, so ${who} can send requests to no other server.`
-        : `The data has ${partitions} partitions. ${who} sends each request to the leader of its partition.`;
+        ? say`${server} is the only leader, so ${who} can send requests to no other server.`
+        : say`The data has ${partitions} partitions. ${who} sends each request to the leader of its partition.`;
     return { text, title: partitions === 1 ? 'One leader' : 'Leaders by partition', despite };
   }
   if (ahead !== LONG_QUEUE + 1) return undefined;
@@ -39,7 +40,7 @@ export function tellLeaderForward({ who, past, world, detail }: AtStep<Forward>)
 }
 
 /** A sentence if the leader's share of a steady load exceeds its capacity, and its queue shows it. */
-export function tellBottleneck(server: ProcessId, world: World, trace: Trace): string | undefined {
+export function tellBottleneck(server: ProcessId, world: World, trace: Trace): Words | undefined {
   const state = balancerIn(world);
   const { rate, partitions } = state.options;
   const own = stateIn(serverChart, world, server);
@@ -49,26 +50,26 @@ export function tellBottleneck(server: ProcessId, world: World, trace: Trace): s
   const capacity = SECOND / own.options.service;
   if (load <= capacity || hasDrifted(server, world) || !isSteady(loadAt(trace, world.at), rate)) return undefined;
   const rounded = (value: number) => Number(value.toFixed(1));
-  return `${server} is a <fault>bottleneck</fault>: ${rounded(load)} requests per second need this leader, and it can handle ${rounded(capacity)}. Its queue holds ${own.queue.length} requests.`;
+  return say`${server} is a <fault>bottleneck</fault>: ${rounded(load)} requests per second need this leader, and it can handle ${rounded(capacity)}. Its queue holds ${own.queue.length} requests.`;
 }
 
-export function tellBlastRadius(state: Pool, server: ProcessId): string {
+export function tellBlastRadius(state: Pool, server: ProcessId): Words {
   const led = partitionsOf(state, server).length;
   const { partitions } = state.options;
   return led === partitions
-    ? `${server} is the only leader, so the blast radius is the whole system.`
-    : `${server} leads ${led} of ${partitions} partitions, so the blast radius is ${Math.round((100 * led) / partitions)} % of the requests.`;
+    ? say`${server} is the only leader, so the blast radius is the whole system.`
+    : say`${server} leads ${led} of ${partitions} partitions, so the blast radius is ${Math.round((100 * led) / partitions)} % of the requests.`;
 }
 
 /** For the outcome: the leaders whose requests failed, or else how many shared the load. */
-export function tellLeaders(state: Pool, trace: Trace): string {
+export function tellLeaders(state: Pool, trace: Trace): Words {
   const leaders = state.backends.map(({ server }) => server).filter((id) => partitionsOf(state, id).length > 0);
-  if (leaders.length === 1) return `Every request depends on the only leader, ${listOf(leaders)}.`;
+  if (leaders.length === 1) return say`Every request depends on the only leader, ${listOf(leaders)}.`;
   const failed = stepsIn('answered', trace).filter(({ detail }) => !detail.ok);
   const hit = new Set(failed.map(({ detail }) => leaderFor(state, detail.request)));
-  if (hit.size === 0) return `${count(leaders.length, 'leader')} share the load.`;
+  if (hit.size === 0) return say`${count(leaders.length, 'leader')} share the load.`;
   const spared = leaders.filter((id) => !hit.has(id));
   return spared.length === 0
-    ? 'Requests failed for every leader.'
-    : `Only requests for ${listOf(leaders.filter((id) => hit.has(id)))} failed.`;
+    ? say`Requests failed for every leader.`
+    : say`Only requests for ${listOf(leaders.filter((id) => hit.has(id)))} failed.`;
 }

@@ -1,5 +1,6 @@
 /** The sentences of a run. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -37,11 +38,11 @@ import { gcSteps, tellPauseSince } from './tell-gc.ts';
 import { tellBlastRadius, tellLeaderForward } from './tell-leaders.ts';
 
 const POLICIES = {
-  'round-robin': 'the next server in turn',
-  random: 'a random server',
-  'least-requests': 'the server with the fewest unanswered requests',
-  'two-choices': 'the less busy of two random servers',
-  'two-draws': 'the less busy server of two random draws',
+  'round-robin': say`the next server in turn`,
+  random: say`a random server`,
+  'least-requests': say`the server with the fewest unanswered requests`,
+  'two-choices': say`the less busy of two random servers`,
+  'two-draws': say`the less busy server of two random draws`,
 } as const;
 
 /** A server with this many unanswered requests is clearly a worse choice than an idle one. */
@@ -60,8 +61,8 @@ export const tell = narration<typeof messages, typeof steps>({
     reject: ({ who, detail }) => ({
       text:
         detail.leader === undefined
-          ? `Every server is ejected, so ${who} rejects request ${detail.request} at once.`
-          : `Only the ejected leader ${detail.leader} can serve request ${detail.request}, so ${who} rejects it at once.`,
+          ? say`Every server is ejected, so ${who} rejects request ${detail.request} at once.`
+          : say`Only the ejected leader ${detail.leader} can serve request ${detail.request}, so ${who} rejects it at once.`,
       title: 'Requests are rejected',
       despite: [panics, mayProbe, leaderNumber],
     }),
@@ -74,24 +75,24 @@ function tellTrigger({ event, scenario }: AtEvent<'fault'>): Telling | undefined
   const fault = scenario.faults[event.fault];
   if (fault?.kind !== 'trigger' || fault.process === BALANCER) return undefined;
   const { process } = fault;
-  const what = fault.timer === 'gcPause' ? 'its GC pause' : 'a request';
-  const text = `${process} is made to ${process === CLIENT ? 'send' : 'finish'} ${what} early.`;
+  const what = fault.timer === 'gcPause' ? 'its GC pause' : say`a request`;
+  const text = say`${process} is made to ${process === CLIENT ? 'send' : 'finish'} ${what} early.`;
   return { text, title: `${process} is early` };
 }
 
 function tellSilence({ who, event }: Occasion): Telling | undefined {
   if (who !== CLIENT) return undefined;
   const title = `${who} ${event.kind === 'crash' ? 'crashes' : 'pauses'}`;
-  return { text: `${title}. It sends no requests, and only requests can test a server.`, title };
+  return { text: say`${title}. It sends no requests, and only requests can test a server.`, title };
 }
 
 function tellRestart({ who }: Occasion): Telling | undefined {
   if (who === CLIENT) return undefined;
   const consequence =
     who === BALANCER
-      ? 'All its breakers are closed, and it has forgotten any unanswered requests.'
-      : `Its queue is empty. Nothing tells ${BALANCER} that it is back.`;
-  return { text: `${who} restarts. ${consequence}`, title: `${who} restarts` };
+      ? say`All its breakers are closed, and it has forgotten any unanswered requests.`
+      : say`Its queue is empty. Nothing tells ${BALANCER} that it is back.`;
+  return { text: say`${who} restarts. ${consequence}`, title: `${who} restarts` };
 }
 
 function tellForward(at: AtStep<Forward>): Telling | undefined {
@@ -99,18 +100,22 @@ function tellForward(at: AtStep<Forward>): Telling | undefined {
   const { request, server, probe, ahead, idle, policy } = detail;
   if (probe)
     return {
-      text: `Request ${request} goes to ${server} as a probe.`,
+      text: say`Request ${request} goes to ${server} as a probe.`,
       title: `A probe for ${server}`,
       despite: [mayProbe],
       weight: 'detail',
     };
   if (policy === 'leader') return tellLeaderForward(at);
   if (request === serversOf(scenario).length)
-    return { text: `${who} sends each request to ${POLICIES[policy]}.`, title: 'Requests are spread', weight: 'key' };
+    return {
+      text: say`${who} sends each request to ${POLICIES[policy]}.`,
+      title: 'Requests are spread',
+      weight: 'key',
+    };
   if (ahead < BACKLOG || idle === null) return undefined;
-  const fault = `${ahead} unanswered requests`;
+  const fault = say`${ahead} unanswered requests`;
   return {
-    text: `${policy === 'round-robin' ? 'Round-robin' : 'Chance'} sends <now>request ${request}</now> to ${server}, although ${BALANCER} counts <fault>${fault}</fault> there and none at ${idle}.`,
+    text: say`${policy === 'round-robin' ? 'Round-robin' : 'Chance'} sends <now>request ${request}</now> to ${server}, although ${BALANCER} counts <fault>${fault}</fault> there and none at ${idle}.`,
     title: `Requests wait for ${server}`,
   };
 }
@@ -119,11 +124,11 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
   const { who, event, past, scenario, world, decided } = at;
   const { request, server, result, isChange } = at.detail;
   if (result === 'timeout' && isForced(past, event.id))
-    return { text: `Request ${request} to ${server} is made to time out early.`, title: 'An early timeout' };
+    return { text: say`Request ${request} to ${server} is made to time out early.`, title: 'An early timeout' };
   if (!isChange) return result === 'ok' ? tellRecovery(at) : undefined;
   if (result === 'ok')
     return {
-      text: `${server} has answered request ${request} in time, and ${who} passes the reply on.`,
+      text: say`${server} has answered request ${request} in time, and ${who} passes the reply on.`,
       title: `${server} answers`,
       weight: request === serversOf(scenario).length ? 'turn' : 'detail',
       focus: { chain: 1 },
@@ -132,7 +137,7 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
   if (result === 'error') {
     const isFailing = stateIn(serverChart, world(), server)?.options.failing;
     const text = joined([
-      `${server} answered request ${request} with an error, ${isFailing ? 'without working on it' : 'because its queue was full'}.`,
+      say`${server} answered request ${request} with an error, ${isFailing ? say`without working on it` : say`because its queue was full`}.`,
       decided(isFailure)?.departs && 'Its breaker counts only timeouts as failures.',
     ]);
     return { text, title: `An error from ${server}`, weight };
@@ -142,7 +147,11 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
   const isLeaderDown =
     hasLeaders(state) && world().processes.some(({ id, status }) => id === server && status === 'crashed');
   return {
-    text: joined([`Request ${request} to ${server} times out.`, cause, isLeaderDown && tellBlastRadius(state, server)]),
+    text: joined([
+      say`Request ${request} to ${server} times out.`,
+      cause,
+      isLeaderDown && tellBlastRadius(state, server),
+    ]),
     title: `Timeout at ${server}`,
     despite: [isFailure, hasEnoughResults, opens],
     weight,
@@ -158,7 +167,7 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
   const sent = recent.filter(({ id, detail }) => id > change.id && detail.server === server);
   if (sent[RECOVERED - 1]?.detail.request !== request) return undefined;
   return {
-    text: `${server} answered enough <now>probes</now>, so its breaker closed. Since then it <settled>serves requests again</settled>.`,
+    text: say`${server} answered enough <now>probes</now>, so its breaker closed. Since then it <settled>serves requests again</settled>.`,
     title: `${server} serves again`,
     assumes: [isFailure, opens],
     weight: 'key',
@@ -166,24 +175,24 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
   };
 }
 
-function tellDelay(server: ProcessId, request: number, at: Occasion): string {
+function tellDelay(server: ProcessId, request: number, at: Occasion): Words {
   const world = at.world();
   const isOwn = (send: number) =>
     (payloadAt('Request', at.past, send) ?? payloadAt('Reply', at.past, send))?.request === request;
   const queue = [...(stateIn(serverChart, world, server)?.queue ?? [])];
   const obstacles = tellHeldUp(world, BALANCER, [server], { ...timedWait(at), isOwn });
   if (obstacles !== '') return obstacles;
-  if (!queue.some((one) => one.request === request)) return `${BALANCER} sends ${CLIENT} an error.`;
+  if (!queue.some((one) => one.request === request)) return say`${BALANCER} sends ${CLIENT} an error.`;
   const pause = tellPauseSince(server, at.event.at - balancerIn(world).options.timeout, at);
-  const cause = pause ?? `${server} is running, but has not finished it yet.`;
-  return `${cause} Its queue holds ${count(queue.length, 'request')}.`;
+  const cause = pause ?? say`${server} is running, but has not finished it yet.`;
+  return say`${cause} Its queue holds ${count(queue.length, 'request')}.`;
 }
 
 function tellBreaker(at: AtStep<PhaseChange>): Telling {
   const { server, was, phase, results, failures, probes } = at.detail;
   const counted = {
     assumes: [isFailure],
-    plain: `The breaker for ${server} counts ${count(failures, 'failure')} in ${count(results, 'result')}, and ${phase === 'open' ? 'opens' : 'closes'}.`,
+    plain: say`The breaker for ${server} counts ${count(failures, 'failure')} in ${count(results, 'result')}, and ${phase === 'open' ? 'opens' : 'closes'}.`,
   };
   if (was === 'closed') return { weight: 'key', rule: opens, ...counted, ...tellEjection(at) };
   if (phase === 'half-open') {
@@ -191,24 +200,24 @@ function tellBreaker(at: AtStep<PhaseChange>): Telling {
     const limit = state.options.permittedNumberOfCallsInHalfOpenState;
     // No probe has been decided on yet, so the rule in force is asked.
     const most = Array.from({ length: MANY_TIMES * limit }, (_, probes) => mayProbe(state, { probes })).indexOf(false);
-    const allowed = most < 0 ? 'any number of requests' : count(most, 'request');
+    const allowed = most < 0 ? say`any number of requests` : count(most, 'request');
     const wait = isForced(at.past, at.event.id) ? 'is cut short' : 'is over';
-    const text = `The wait ${wait}. The breaker for ${server} is <now>half-open</now>. It allows ${allowed} to probe the server.`;
+    const text = say`The wait ${wait}. The breaker for ${server} is <now>half-open</now>. It allows ${allowed} to probe the server.`;
     return { text, title: `${server}: half-open` };
   }
   const all = (at.departed(mayProbe) ? 'the first ' : '') + count(results, probes === results ? 'probe' : 'request');
   const { window: size = 0 } = at.decided(hasEnoughResults)?.facts ?? {};
-  const early = results < size && `It decides after ${count(results, 'result')}, its minimumNumberOfCalls.`;
+  const early = results < size && say`It decides after ${count(results, 'result')}, its minimumNumberOfCalls.`;
 
   if (phase === 'open') {
     const text = joined([
-      `<fault>${failures} of ${all} failed</fault>, so the breaker for ${server} opens again.`,
+      say`<fault>${failures} of ${all} failed</fault>, so the breaker for ${server} opens again.`,
       early,
     ]);
     return { ...counted, text, title: `${server}: open again`, rule: opens };
   }
-  const settled = `${results - failures} of ${all} ${at.departed(isFailure) ? 'got an answer' : 'succeeded'}`;
-  const text = joined([`<settled>${settled}</settled>, so the breaker closes: ${server} is back in use.`, early]);
+  const settled = say`${results - failures} of ${all} ${at.departed(isFailure) ? 'got an answer' : 'succeeded'}`;
+  const text = joined([say`<settled>${settled}</settled>, so the breaker closes: ${server} is back in use.`, early]);
   return { ...counted, text, title: `${server}: breaker closes`, weight: 'key', rule: opens };
 }
 
@@ -217,40 +226,40 @@ function tellEjection(at: AtStep<PhaseChange>): Telling {
   const world = at.world();
   const state = balancerIn(world);
   const servers = serversOf(at.scenario);
-  const opening = `${server} failed <fault>${failures} of its last ${count(results, 'request')}</fault>, so its breaker opens`;
+  const opening = say`${server} failed <fault>${failures} of its last ${count(results, 'request')}</fault>, so its breaker opens`;
   if (isPanic(phases, state)) {
     const { panicThreshold } = state.options;
     const areFew = 100 * phases.filter((phase) => phase === 'closed').length < panicThreshold * phases.length;
-    const text = `${opening}. ${areFew ? `Less than ${panicThreshold} % are closed, so` : 'But'} ${at.who} uses all servers: panic mode.`;
+    const text = say`${opening}. ${areFew ? say`Less than ${panicThreshold} % are closed, so` : 'But'} ${at.who} uses all servers: panic mode.`;
     return { text, title: 'Panic mode' };
   }
   if (hasLeaders(state))
-    return { text: `${opening}. ${tellBlastRadius(state, server)}`, title: `${server} is ejected` };
+    return { text: say`${opening}. ${tellBlastRadius(state, server)}`, title: `${server} is ejected` };
   if (!phases.includes('closed'))
-    return { text: `${opening}. Now every server is ejected.`, title: 'All servers are ejected' };
+    return { text: say`${opening}. Now every server is ejected.`, title: 'All servers are ejected' };
   const before = phases.with(servers.indexOf(server), 'closed');
   const others = servers.filter((_, index) => before[index] !== 'closed');
   const queued = stateIn(serverChart, world, server)?.queue.length ?? 0;
   const isSwamped = queued > 1 && tellObstacles(world, at.who, [server]) === '' && overloadOf(before, at);
   if (isSwamped && others.length > 0) {
-    const fault = `${server} is ejected too`;
+    const fault = say`${server} is ejected too`;
     const fail = backendOf(state, server).lastResult === 'timeout' ? 'time out' : 'fail';
-    const text = `With ${listOf(others)} ejected, <now>the load</now> exceeds <settled>the capacity of the rest</settled>. Requests queue up and ${fail}, so <fault>${fault}</fault>.`;
+    const text = say`With ${listOf(others)} ejected, <now>the load</now> exceeds <settled>the capacity of the rest</settled>. Requests queue up and ${fail}, so <fault>${fault}</fault>.`;
     return {
       text,
       title: fault,
       weight: 'harm',
     };
   }
-  const rest = overloadOf(phases, at) ?? 'Any new requests go to other servers.';
-  return { text: `${opening} and ejects it. ${rest}`, title: `${server} is ejected` };
+  const rest = overloadOf(phases, at) ?? say`Any new requests go to other servers.`;
+  return { text: say`${opening} and ejects it. ${rest}`, title: `${server} is ejected` };
 }
 
 /** A sentence if a steady load exceeds the capacity. A server with a wrong clock has another capacity than its options say. */
-function overloadOf(phases: readonly Phase[], { scenario, past, event, world }: Occasion): string | undefined {
+function overloadOf(phases: readonly Phase[], { scenario, past, event, world }: Occasion): Words | undefined {
   const { rate } = balancerIn(world()).options;
   if (!isSteady(loadAt(past, event.at), rate) || tellObstacles(world(), BALANCER, [CLIENT]) !== '') return undefined;
   const capacity = capacityOf(phases, world());
   if (rate <= capacity || serversOf(scenario).some((id) => hasDrifted(id, world()))) return undefined;
-  return `The rest can handle at most ${capacity} of the ${rate} requests per second.`;
+  return say`The rest can handle at most ${capacity} of the ${rate} requests per second.`;
 }

@@ -1,4 +1,5 @@
 /** A circuit breaker keeps requests from a failing server. */
+import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
@@ -22,7 +23,7 @@ export const tolerance: Tolerance = {
         at,
         process,
         without: [server],
-        text: `The breaker for ${server} opens at ${timeText(at)}, so ${process} avoids that server.`,
+        text: say`The breaker for ${server} opens at ${timeText(at)}, so ${process} avoids that server.`,
       })),
 };
 
@@ -34,14 +35,14 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
     const replies = eventsOfKind(trace, 'receive').filter((id) => trace.lanes[trace.from(id)] === fault.process);
     const answered = new Set(replies.map((id) => payloadAt('Reply', trace, id)?.request));
     if (timeouts.some(({ detail }) => answered.has(detail.request)))
-      return harmful(`${fault.process} answers too late, and ${BALANCER} counts each timeout as a failed request.`);
+      return harmful(say`${fault.process} answers too late, and ${BALANCER} counts each timeout as a failed request.`);
     const isInTime = own.length > 0 && own.every(({ detail }) => detail.result === 'ok');
-    return isInTime && `${fault.process} still answers within the timeout, so its breaker counts no failure.`;
+    return isInTime && say`${fault.process} still answers within the timeout, so its breaker counts no failure.`;
   }
   if (fault.kind === 'crash' && serversOf(scenario).includes(fault.process)) {
     const lost = new Set(hit.map((id) => payloadAt('Request', trace, id)?.request));
     if (!results.some(({ detail }) => detail.result === 'timeout' && lost.has(detail.request))) return undefined;
-    return harmful(`${BALANCER} notices a crash only by timeouts, and it does not retry those requests.`);
+    return harmful(say`${BALANCER} notices a crash only by timeouts, and it does not retry those requests.`);
   }
   const [send, second] = hit;
   if (send === undefined || second !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
@@ -50,6 +51,6 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
   const result = results.find(({ id, detail }) => id > send && detail.request === request)?.detail.result;
   if (!isInner) return undefined;
   if (result === 'timeout')
-    return harmful(`${BALANCER} does not retry, so request ${request} fails when it times out.`);
-  return result === 'ok' && `${BALANCER} still gets the reply to request ${request} before its timeout.`;
+    return harmful(say`${BALANCER} does not retry, so request ${request} fails when it times out.`);
+  return result === 'ok' && say`${BALANCER} still gets the reply to request ${request} before its timeout.`;
 }

@@ -1,5 +1,6 @@
 /** What the balancer is for: the client's requests succeed. */
 
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -59,23 +60,23 @@ export function jobsOf(trace: Trace): readonly Job[] {
   });
 }
 
-function tellFailures(trace: Trace): string {
+function tellFailures(trace: Trace): Words {
   const results = stepsIn('finish', trace).map(({ detail }) => detail);
   const causes = ['timeout', 'error'].flatMap((kind) => {
     const servers = results.filter(({ result }) => result === kind).map(({ server }) => server);
-    const place = new Set(servers).size === 1 ? ` at ${servers[0]}` : '';
-    return servers.length === 0 ? [] : [count(servers.length, kind) + place];
+    const place = new Set(servers).size === 1 ? say` at ${servers[0]}` : '';
+    return servers.length === 0 ? [] : [say`${count(servers.length, kind)}${place}`];
   });
   const rejected = stepsIn('reject', trace).length;
-  return `${BALANCER} counted ${listOf(rejected === 0 ? causes : [...causes, count(rejected, 'rejection')])}.`;
+  return say`${BALANCER} counted ${listOf(rejected === 0 ? causes : [...causes, count(rejected, 'rejection')])}.`;
 }
 
-function tellTally({ planned, done, refused }: Tally): string {
+function tellTally({ planned, done, refused }: Tally): Words {
   const all = count(planned, 'request');
   const unanswered = planned - done - refused;
-  if (done === planned) return `${all} succeeded, and none failed.`;
-  if (refused === 0) return `${unanswered} of ${all} got no answer.`;
-  return `${refused} of ${all} failed${unanswered > 0 ? `, and ${unanswered} got no answer` : ''}.`;
+  if (done === planned) return say`${all} succeeded, and none failed.`;
+  if (refused === 0) return say`${unanswered} of ${all} got no answer.`;
+  return say`${refused} of ${all} failed${unanswered > 0 ? say`, and ${unanswered} got no answer` : ''}.`;
 }
 
 export function ejectedServers({ scenario, trace }: EndedRun): readonly ProcessId[] {
@@ -97,15 +98,15 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const { backends } = state;
   if (process === CLIENT)
     return {
-      text: `A request stays unanswered if it or its reply is lost: ${CLIENT} does not retry.`,
+      text: say`A request stays unanswered if it or its reply is lost: ${CLIENT} does not retry.`,
       needs: [BALANCER],
     };
   if (process === BALANCER) {
     const needs = backends.filter(({ unanswered }) => unanswered > 0).map(({ server }) => server);
-    return needs.length === 0 ? undefined : { text: `${BALANCER} waits for replies from ${listOf(needs)}.`, needs };
+    return needs.length === 0 ? undefined : { text: say`${BALANCER} waits for replies from ${listOf(needs)}.`, needs };
   }
   const phase = backends.find(({ server }) => server === process)?.breaker.phase ?? 'closed';
   if (phase === 'closed' || isPanic(phasesOf(backends), state)) return undefined;
   const gets = phase === 'open' ? 'no new requests' : 'only probes';
-  return { text: `${process} is sent ${gets} while its breaker is ${phase}.`, needs: [BALANCER] };
+  return { text: say`${process} is sent ${gets} while its breaker is ${phase}.`, needs: [BALANCER] };
 }

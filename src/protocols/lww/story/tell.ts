@@ -1,5 +1,6 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
 
+import { say, type Words } from '#say';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { Rule } from '../../../core/rules/rule.ts';
 import {
@@ -46,7 +47,7 @@ export const tell = narration<typeof messages, typeof steps>({
 
 function ofRead({ who, event, past, payload: { op, key } }: AtArrival<Of<'Request'>['payload']>): Telling | undefined {
   if (op !== 'read' || past.copy(event.id) > 1) return undefined;
-  const text = `${who} answers a read of ${key} from its own copy, and asks no other replica.`;
+  const text = say`${who} answers a read of ${key} from its own copy, and asks no other replica.`;
   return { text, title: `${who} answers a read`, despite: CLOCK_RULES, focus: { chain: 1 } };
 }
 
@@ -55,16 +56,16 @@ function ofAccept(at: AtStep<Version>): Telling | undefined {
   const state = stateIn(replica, world(), who);
   if (state === undefined) return undefined;
   const rule: Rule = { lamport: lamportStamp, hybrid: hybridStamp, hlc: receiveTime }[state.options.stamps];
-  const why = decided(rule)?.departs ? 'the time on its own clock' : whyStamp(at);
+  const why = decided(rule)?.departs ? say`the time on its own clock` : whyStamp(at);
   const lead = leadOf(detail.stamp.time, event.at, { scenario, trace: past });
-  const fault = lead < NOTABLE_LEAD ? undefined : `${roundedLength(lead)} ahead of every clock`;
-  const ahead = fault ? ` That is <fault>${fault}</fault>.` : '';
-  const stamped = `<now>${who} accepts ${writeText(detail)}</now> with timestamp ${timestampText(state, detail.stamp)}`;
+  const fault = lead < NOTABLE_LEAD ? undefined : say`${roundedLength(lead)} ahead of every clock`;
+  const ahead = fault ? say` That is <fault>${fault}</fault>.` : '';
+  const stamped = say`<now>${who} accepts ${writeText(detail)}</now> with timestamp ${timestampText(state, detail.stamp)}`;
   return {
-    text: `${stamped}: ${why}.${ahead}`,
+    text: say`${stamped}: ${why}.${ahead}`,
     assumes: CLOCK_RULES,
     despite: ORDER_RULES,
-    plain: `${stamped}.${ahead}`,
+    plain: say`${stamped}.${ahead}`,
     title: `${writeText(detail)} is written`,
     weight: 'key',
     rule,
@@ -72,15 +73,15 @@ function ofAccept(at: AtStep<Version>): Telling | undefined {
   };
 }
 
-function whyStamp({ detail: { stamp }, decided }: AtStep<Version>): string {
-  if (stamp.count === 0) return 'its clock has ticked past the highest time seen, so the counter starts at 0';
+function whyStamp({ detail: { stamp }, decided }: AtStep<Version>): Words {
+  if (stamp.count === 0) return say`its clock has ticked past the highest time seen, so the counter starts at 0`;
   if (stamp.count !== undefined)
-    return 'its clock has not ticked past the highest time seen, so only the counter grows';
+    return say`its clock has not ticked past the highest time seen, so only the counter grows`;
   const naive = decided(hybridStamp);
-  if (naive === undefined) return 'one more than the highest that it has seen';
+  if (naive === undefined) return say`one more than the highest that it has seen`;
   return naive.facts.clock === stamp.time
-    ? 'the last tick of its clock, which is above all that it has seen'
-    : 'the naive hybrid clock adds one tick to the highest time seen';
+    ? say`the last tick of its clock, which is above all that it has seen`
+    : say`the naive hybrid clock adds one tick to the highest time seen`;
 }
 
 function ofDiscard(at: AtStep<Discard>): Telling | undefined {
@@ -90,7 +91,7 @@ function ofDiscard(at: AtStep<Discard>): Telling | undefined {
   // Another replica may choose otherwise, so the write need not be lost.
   const told = winner
     ? {
-        text: `${who} keeps ${writeText(winner.detail)} and discards ${lost}.`,
+        text: say`${who} keeps ${writeText(winner.detail)} and discards ${lost}.`,
         title: `${who} discards ${lost}`,
         focus: { chain: 1, effects: false },
       }
@@ -107,27 +108,27 @@ function ofComparison({ who, detail, scenario, past, world, decided, departed }:
   const stamps = [winner, loser].map((write) => write.detail.stamp);
   const [high, low] = stamps.map((stamp) => timestampText(state, stamp));
   const isTie = compareTimes(winner.detail.stamp, loser.detail.stamp) === 0;
-  const tieBreak = winner.process === loser.process ? 'arriving first' : 'its higher replica number';
-  const wins = isTie ? `wins the tie at ${high} by ${tieBreak}` : `has the higher timestamp (${high} > ${low})`;
+  const tieBreak = winner.process === loser.process ? 'arriving first' : say`its higher replica number`;
+  const wins = isTie ? say`wins the tie at ${high} by ${tieBreak}` : say`has the higher timestamp (${high} > ${low})`;
   const rule = comparingRule(stamps, decided);
   const requests = [winner, loser].map(requestOf);
   const focus = { chain: 1, effects: false, also: requests, settled: requestOf(winner) };
   if (happenedBefore(loser, winner, past)) {
     const spread = { type: 'Spread', from: loser.process, to: winner.process, since: loser.at, until: loser.at };
     const isLuck = isTie || CLOCK_RULES.some((one) => departed(one));
-    const why = isLuck ? `${kept} ${wins}, so` : `So it ${wins}, whatever the time of day, and`;
+    const why = isLuck ? say`${kept} ${wins}, so` : say`So it ${wins}, whatever the time of day, and`;
     return {
-      text: `<settled>${kept}</settled> was written after ${lost} was seen. ${why} ${who} discards ${lost}.`,
+      text: say`<settled>${kept}</settled> was written after ${lost} was seen. ${why} ${who} discards ${lost}.`,
       title: `${kept} replaces ${lost}`,
       weight: loser.process === who ? 'key' : 'detail',
       rule,
       focus: { ...focus, also: [...requests, spread] },
     };
   }
-  const settled = `${kept} ${wins}`;
+  const settled = say`${kept} ${wins}`;
   if (loser.process !== who)
     return {
-      text: `<settled>${settled}</settled>, so ${who} discards ${lost}.`,
+      text: say`<settled>${settled}</settled>, so ${who} discards ${lost}.`,
       title: `${kept} beats ${lost}`,
       rule,
       focus,
@@ -136,18 +137,18 @@ function ofComparison({ who, detail, scenario, past, world, decided, departed }:
   const isHidden = !isInverted && wasCutOff(winner, who, scenario);
   const parted =
     loser.at > winner.at
-      ? `${lost} was written later, but a partition hid ${kept} from ${who}`
-      : 'Both sides of a partition accepted a write';
-  const concurrent = isHidden ? parted : 'Neither write knew of the other';
-  const cause = isInverted ? `${lost} was written after ${kept}, but the clocks disagree` : concurrent;
+      ? say`${lost} was written later, but a partition hid ${kept} from ${who}`
+      : say`Both sides of a partition accepted a write`;
+  const concurrent = isHidden ? parted : say`Neither write knew of the other`;
+  const cause = isInverted ? say`${lost} was written after ${kept}, but the clocks disagree` : concurrent;
   // The write that raised the winner's clock explains its higher timestamp.
   const earlier =
     isHidden && lastStep('accept', past, (one) => one.id < winner.id && happenedBefore(one, winner, past));
-  const fault = `${lost} is lost`;
+  const fault = say`${lost} is lost`;
   return {
-    text: `${cause}. <settled>${settled}</settled>, so <fault>${fault}</fault>.`,
+    text: say`${cause}. <settled>${settled}</settled>, so <fault>${fault}</fault>.`,
     assumes: isInverted ? CLOCK_RULES : [],
-    plain: `${lost} was written after ${kept}. But ${settled}, so ${fault}.`,
+    plain: say`${lost} was written after ${kept}. But ${settled}, so ${fault}.`,
     title: fault,
     weight: 'harm',
     rule,

@@ -1,3 +1,4 @@
+import { say } from '#say';
 import { independentReplicas, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { type CatchingUp, ofReplicaFault } from '../../common/replica-tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -16,7 +17,7 @@ const CATCHING_UP: CatchingUp = {
     Spread: 'A replica keeps the write with the highest timestamp, however late or often each write arrives.',
   },
   afterLoss: 'A replica that misses a write gets it with a later round of gossip, which sends all data again.',
-  afterWipe: (process) => `Another replica still has the data, and gossip brings it back to ${process}.`,
+  afterWipe: (process) => say`Another replica still has the data, and gossip brings it back to ${process}.`,
 };
 
 export const tolerance: Tolerance = {

@@ -1,4 +1,5 @@
 /** How the job ends: with the right counts, with wrong ones, or not at all. */
+import { alreadySays, say, type Words } from '#say';
 import { present } from '../../../core/base/assert.ts';
 import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
 import {
@@ -22,28 +23,28 @@ import { lackedMaps, worker } from '../algorithm/worker.ts';
 
 const MAX_COUNTS_TOLD = 6;
 const DAMAGE = 'wrong-counts';
-const RAN_AGAIN = 'A random map ran again and divided its words differently.';
+const RAN_AGAIN = say`A random map ran again and divided its words differently.`;
 
 export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const { pairs, missing, wrong } = outputIn(world);
   const [end] = stepsIn('end', trace);
   if (wrong.length > 0) {
     const told = ofMiscount(world, trace);
-    const risk = told.text.startsWith(RAN_AGAIN) ? { text: RAN_AGAIN, damage: DAMAGE } : undefined;
+    const risk = alreadySays(told.text, RAN_AGAIN) ? { text: RAN_AGAIN, damage: DAMAGE } : undefined;
     return { ...told, result: 'allowed', risk };
   }
   if (end === undefined) return ofKeptMap(world, trace) ?? { result: 'open', text: 'The job is not done yet.' };
   if (missing > 0) {
-    const text = `The job ended, but the file system has lost ${count(missing, 'output file')}. MapReduce relies on it to keep them.`;
+    const text = say`The job ended, but the file system has lost ${count(missing, 'output file')}. MapReduce relies on it to keep them.`;
     return { result: 'allowed', text };
   }
   const late = runningReduce(world);
   if (late !== undefined && !lastSent('Rename', trace)) {
-    const text = `The job has ended, but ${late.worker} still runs a copy of ${late.task}, without a temporary file.`;
+    const text = say`The job has ended, but ${late.worker} still runs a copy of ${late.task}, without a temporary file.`;
     return { result: 'open', text };
   }
   const why = scenario.options.randomMap === true && tellSameVersion(world, trace);
-  const text = joined([`The job took ${roundedLength(end.at)}, and ${tellCounts(pairs)}.`, why]);
+  const text = joined([say`The job took ${roundedLength(end.at)}, and ${tellCounts(pairs)}.`, why]);
   const isRisky = scenario.options.randomMap === true && scenario.options.reduces !== 1;
   return { result: 'fine', text, risk: isRisky ? randomMapRisk(Boolean(why)) : undefined };
 }
@@ -83,7 +84,7 @@ function isOtherVersion(one: Execution, reads: readonly Execution[]): boolean {
 }
 
 /** Why a random map that ran again did no damage. */
-function tellSameVersion(world: World, trace: Trace): string | undefined {
+function tellSameVersion(world: World, trace: Trace): Words | undefined {
   const reads = mapsRead(world, trace);
   const unused = stepsIn('map', trace).find(({ detail }) => isOtherVersion(detail, reads))?.detail;
   if (unused === undefined || reads.some((one) => isOtherVersion(one, reads))) return undefined;
@@ -95,8 +96,8 @@ function tellSameVersion(world: World, trace: Trace): string | undefined {
     );
   });
   return joined([
-    `The random ${unused.task} ran again, but all output comes from one version.`,
-    erased && `${erased.process} had fetched another, but lost those pairs when it went down.`,
+    say`The random ${unused.task} ran again, but all output comes from one version.`,
+    erased && say`${erased.process} had fetched another, but lost those pairs when it went down.`,
   ]);
 }
 
@@ -108,14 +109,14 @@ function runningReduce(world: World): Execution | undefined {
   return undefined;
 }
 
-function tellCounts(lines: Pairs): string {
+function tellCounts(lines: Pairs): Words {
   const spread = lines.find(([word]) => lines.filter(([other]) => other === word).length > 1);
   if (spread !== undefined)
-    return `no word is lost. But the random map has spread the count of “${spread[0]}” over several files`;
+    return say`no word is lost. But the random map has spread the count of “${spread[0]}” over several files`;
   const sorted = reduce(lines);
   const more = sorted.length - MAX_COUNTS_TOLD;
   const told = more > 0 ? byCount(sorted).slice(0, MAX_COUNTS_TOLD) : sorted;
-  return `every word is counted correctly: ${pairsText(told, told.length)}${more > 0 ? ` and ${more} more` : ''}`;
+  return say`every word is counted correctly: ${pairsText(told, told.length)}${more > 0 ? say` and ${more} more` : ''}`;
 }
 
 export function ofMiscount(world: World, trace: Trace): Telling {
@@ -124,10 +125,10 @@ export function ofMiscount(world: World, trace: Trace): Telling {
   const maps = stepsIn('begin', trace)[0]?.detail.maps ?? 0;
   const early = publishedReduces(world, trace).find(({ detail }) => detail.maps.length < maps);
   if (early) {
-    const cause = `${early.process} ran ${early.detail.task} with the output of ${early.detail.maps.length} of ${count(maps, 'map')}`;
-    return { text: `${cause}. In the output, <fault>${fault}</fault>.` };
+    const cause = say`${early.process} ran ${early.detail.task} with the output of ${early.detail.maps.length} of ${count(maps, 'map')}`;
+    return { text: say`${cause}. In the output, <fault>${fault}</fault>.` };
   }
-  if (hasRepeats) return { text: `A reduce task wrote to its file more than once, so <fault>${fault}</fault>.` };
+  if (hasRepeats) return { text: say`A reduce task wrote to its file more than once, so <fault>${fault}</fault>.` };
   const reads = mapsRead(world, trace);
   const mixed = reads.filter((one) => isOtherVersion(one, reads)).slice(0, 4);
   const also = mixed.map((one) => ({
@@ -136,14 +137,14 @@ export function ofMiscount(world: World, trace: Trace): Telling {
     to: one.reader,
     where: (region: Region) => isSame(region, one),
   }));
-  const text = `${RAN_AGAIN} The reduce tasks read different versions, so <fault>${fault}</fault>.`;
+  const text = say`${RAN_AGAIN} The reduce tasks read different versions, so <fault>${fault}</fault>.`;
   return { text, focus: { chain: 0, effects: false, context: [{ type: 'Write' }], also } };
 }
 
-function miscountText({ word, expected, actual }: Miscount): string {
-  const times = (number: number) => ['once', 'twice'][number - 1] ?? `${number} times`;
-  if (actual === 0) return `“${word}” is lost`;
-  return `“${word}” is counted ${times(actual)}${expected === 1 ? '' : ` instead of ${times(expected)}`}`;
+function miscountText({ word, expected, actual }: Miscount): Words {
+  const times = (number: number) => ['once', 'twice'][number - 1] ?? say`${number} times`;
+  if (actual === 0) return say`“${word}” is lost`;
+  return say`“${word}” is counted ${times(actual)}${expected === 1 ? '' : say` instead of ${times(expected)}`}`;
 }
 
 /** The master counts a map as done although it has heard that the output is out of reach, and a reduce needs it. */
@@ -169,7 +170,7 @@ function ofKeptMap(world: World, trace: Trace): OutcomeTelling | undefined {
   const kept = state.completed.find((one) => isMap(one.task) && isNeeded(one) && (isStranded(one) || isGone(one)));
   if (kept === undefined) return undefined;
   const isOnDisk = stateIn(worker, world, kept.worker)?.disk.some(({ task }) => task === kept.task);
-  const fault = `The output of ${kept.task} is ${isOnDisk ? 'on the disk of the failed' : 'gone from the disk of'} ${kept.worker}`;
-  const text = `<fault>${fault}</fault>. This master never repeats a finished map, so the job cannot go on.`;
+  const fault = say`The output of ${kept.task} is ${isOnDisk ? say`on the disk of the failed` : say`gone from the disk of`} ${kept.worker}`;
+  const text = say`<fault>${fault}</fault>. This master never repeats a finished map, so the job cannot go on.`;
   return { result: 'allowed', text, isKey: true };
 }

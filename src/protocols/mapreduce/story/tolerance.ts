@@ -1,5 +1,6 @@
 /** Any worker can do any task. */
 
+import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import { eventsOfKind, type Fault, type FaultedRun, type Tolerance, type Why } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -15,7 +16,7 @@ export const tolerance: Tolerance = {
         at,
         process,
         without: [worker],
-        text: `${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
+        text: say`${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
       })),
 };
 
@@ -24,7 +25,7 @@ function ofEarlyPing(fault: Fault, { trace }: FaultedRun): Why {
   return (
     isPing &&
     stepsIn('fail', trace, { since: fault.at }).length === 0 &&
-    `${MASTER} only checks on its workers sooner, and marks none of them as failed.`
+    say`${MASTER} only checks on its workers sooner, and marks none of them as failed.`
   );
 }
 
@@ -41,7 +42,7 @@ function ofWorker(fault: Fault, { scenario, trace }: FaultedRun): Why {
       !servesOutput &&
       stepsIn('end', trace).some((end) => end.at > at) &&
       stepsIn('finish', trace, { process }).every((step) => step.at <= at);
-    return isLeftOut && `Any worker can do any task, so the others finish the job without ${process}.`;
+    return isLeftOut && say`Any worker can do any task, so the others finish the job without ${process}.`;
   }
   if (fault.kind !== 'wipe') return undefined;
   const isRepeated = stepsIn('reset', trace).some((step) => step.at >= at && step.detail.worker === process);
@@ -55,6 +56,6 @@ function ofPings({ kind }: Fault, { trace, hit: [first = 0], hitsOnly }: Faulted
   return (
     isBrief &&
     !stepsIn('fail', trace).some(({ id }) => id > first) &&
-    `${MASTER} gives a worker up only after ${MISSED_PINGS} missed pings in a row.`
+    say`${MASTER} gives a worker up only after ${MISSED_PINGS} missed pings in a row.`
   );
 }

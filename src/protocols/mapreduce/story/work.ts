@@ -1,4 +1,5 @@
 /** What the job is for, and what each process waits for. */
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -27,7 +28,7 @@ export function work(world: World, { trace }: RunSoFar): readonly Work[] {
   const state: Pick<Job, 'status' | 'until' | 'reason'> = end
     ? { status: 'done', until: end.at }
     : isAborted(world)
-      ? { status: 'abandoned', reason: `${MASTER} crashed, and a job does not survive its master.` }
+      ? { status: 'abandoned', reason: say`${MASTER} crashed, and a job does not survive its master.` }
       : { status: 'waiting' };
   return [
     {
@@ -55,16 +56,16 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const due = dueTasks(state);
   const runners = due.flatMap((task) => runnersOf(state, task).map(({ id }) => id));
   if (runners.length === 0)
-    return { text: `${who} has no free worker for ${listOf(due)}.`, needs: state.workers.map(({ id }) => id) };
+    return { text: say`${who} has no free worker for ${listOf(due)}.`, needs: state.workers.map(({ id }) => id) };
   for (const via of inReach(world, who, runners)) {
     const wait = waitOfWorker(via, world);
     if (wait !== undefined) return { ...wait, via };
   }
   const via = inReach(world, who, runners).find((id) => inReach(world, id, [FILE_SYSTEM]).length === 0);
   if (via !== undefined && !due.some(isMap))
-    return { text: `${via} needs the file system for the result of its reduce task.`, needs: [FILE_SYSTEM], via };
+    return { text: say`${via} needs the file system for the result of its reduce task.`, needs: [FILE_SYSTEM], via };
   const running = due.filter((task) => runnersOf(state, task).length > 0);
-  return { text: `${who} waits for ${listOf(running)}.`, needs: runners };
+  return { text: say`${who} waits for ${listOf(running)}.`, needs: runners };
 }
 
 function waitOfWorker(who: ProcessId, world: World): Wait | undefined {
@@ -72,10 +73,10 @@ function waitOfWorker(who: ProcessId, world: World): Wait | undefined {
   if (!state?.isRunning) return undefined;
   const task = state.current?.task;
   if (state.sums !== null)
-    return { text: `${who} waits for the file system to store the result of ${task}.`, needs: [FILE_SYSTEM] };
+    return { text: say`${who} waits for the file system to store the result of ${task}.`, needs: [FILE_SYSTEM] };
   const lacks = lackedMaps(state);
   if (world.processes.find(({ id }) => id === who)?.snapshot.value !== 'fetching') return undefined;
-  if (lacks.length === 0) return { text: `${who} has all the input of ${task}, but does not add it up.` };
+  if (lacks.length === 0) return { text: say`${who} has all the input of ${task}, but does not add it up.` };
   const needs = lacks.map((map) => state.maps.find((one) => one.task === map)?.worker ?? MASTER);
-  return { text: `${who} needs the output of ${listOf(lacks)} for ${task}.`, needs };
+  return { text: say`${who} needs the output of ${listOf(lacks)} for ${task}.`, needs };
 }

@@ -1,4 +1,5 @@
 /** Whether a jump of the time of day has spoiled a duration. */
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -14,24 +15,24 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
     return {
       result: 'allowed',
       title: 'Wrong durations',
-      text: `${off.length} of ${count(jobs.length, 'job')} got a wrong duration. The first was measured as ${durationText(first.duration)} instead of ${durationText(first.monotonic)}.`,
+      text: say`${off.length} of ${count(jobs.length, 'job')} got a wrong duration. The first was measured as ${durationText(first.duration)} instead of ${durationText(first.monotonic)}.`,
     };
   if (wrong.length === 0)
     return {
       result: 'fine',
       title: 'The same durations',
-      text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
+      text: say`Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? say` Drift affects both alike.` : ''}`,
     };
-  const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
+  const jumps = say`The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
   return off.length > 0
     ? {
         result: 'allowed',
         title: 'Wrong durations',
-        text: `${jumps} Jobs are timed with that clock, so those durations are wrong.`,
+        text: say`${jumps} Jobs are timed with that clock, so those durations are wrong.`,
       }
     : {
         result: 'fine',
         title: 'No harm done',
-        text: `${jumps} That did no harm, because jobs are timed with the monotonic clock.`,
+        text: say`${jumps} That did no harm, because jobs are timed with the monotonic clock.`,
       };
 }

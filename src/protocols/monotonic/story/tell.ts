@@ -1,5 +1,6 @@
 /** Tells what a job took on either clock, and when the time of day is set. */
 
+import { say } from '#say';
 import { inMs, lengthText } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -50,10 +51,10 @@ export function hasDrifted(trace: Trace, job: Job): boolean {
 function ofDrift(job: Job, past: Trace): Telling | undefined {
   if (!hasDrifted(past, job)) return undefined;
   const real = trueLength(past, job);
-  const fault = `Both measure ${durationText(job.detail.monotonic)}`;
+  const fault = say`Both measure ${durationText(job.detail.monotonic)}`;
   return {
     title: 'Both clocks are wrong',
-    text: `The two clocks of ${job.process} share one quartz, which ran ${real < job.detail.monotonic ? 'fast' : 'slow'}. <fault>${fault}</fault> for a job that really took ${durationText(real)}.`,
+    text: say`The two clocks of ${job.process} share one quartz, which ran ${real < job.detail.monotonic ? 'fast' : 'slow'}. <fault>${fault}</fault> for a job that really took ${durationText(real)}.`,
     weight: 'key',
   };
 }
@@ -68,16 +69,16 @@ function ofSkew({ who, event, scenario, past }: AtEvent<'clock'>): Telling | und
   if (fault?.kind !== 'skew') return undefined;
   return {
     title: 'The clock is set',
-    text: `Somebody <now>sets the time of day</now> of ${who} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
+    text: say`Somebody <now>sets the time of day</now> of ${who} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
   };
 }
 
 function ofAdjustment({ who, scenario, detail: { by } }: AtStep<{ readonly by: number }>): Telling | undefined {
   if (Math.abs(by) < SAME) return undefined;
-  const jump = `jumps ${by < 0 ? 'back' : 'forward'}`;
+  const jump = say`jumps ${by < 0 ? 'back' : 'forward'}`;
   return {
     title: `The clock ${jump}`,
-    text: `${who} sets its time of day by the reply of ${scenario.processes[0]}: it <now>${jump}</now> by ${inMs(Math.abs(by), 0)}.`,
+    text: say`${who} sets its time of day by the reply of ${scenario.processes[0]}: it <now>${jump}</now> by ${inMs(Math.abs(by), 0)}.`,
     despite: [correctionOf],
     weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
   };
@@ -89,21 +90,21 @@ function ofJob({ who: process, event, detail: job, scenario, past }: AtStep<Meas
   if (job.tooLong && !isMismeasured(job))
     return {
       title: 'A job times out',
-      text: `Both clocks say that a job of ${process} took ${right}, which is longer than its timeout.`,
+      text: say`Both clocks say that a job of ${process} took ${right}, which is longer than its timeout.`,
       weight: 'key',
     };
   if (!isMismeasured(job))
     return process === processes[1]
       ? (faults.some(({ kind }) => kind === 'drift') && ofDrift({ process, at: event.at, detail: job }, past)) || {
           title: 'Both clocks agree',
-          text: `Both clocks say that a job of ${process} took <settled>${right}</settled>.`,
+          text: say`Both clocks say that a job of ${process} took <settled>${right}</settled>.`,
         }
       : undefined;
   const set = job.wall < job.monotonic ? 'set back' : 'set forward';
-  const wrong = `seems to take ${durationText(job.wall)}`;
+  const wrong = say`seems to take ${durationText(job.wall)}`;
   return {
     title: job.wall < 0 ? 'A negative duration' : 'A wrong duration',
-    text: `The time of day of ${process} was <now>${set}</now> during a job, so the job <fault>${wrong}</fault>${job.tooLong && job.duration === job.wall ? ' and times out' : ''}. The monotonic clock never jumps: it <settled>measures ${right}</settled>.`,
+    text: say`The time of day of ${process} was <now>${set}</now> during a job, so the job <fault>${wrong}</fault>${job.tooLong && job.duration === job.wall ? ' and times out' : ''}. The monotonic clock never jumps: it <settled>measures ${right}</settled>.`,
     weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
   };
 }

@@ -1,4 +1,5 @@
 /** The workers are there to time their jobs. They can do that without the time server. */
+import { say } from '#say';
 import {
   countMeasure,
   type EndedRun,
@@ -43,5 +44,5 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const { source, round } = stateIn(measureProcess, world, process) ?? {};
   const request = lastSent('Request', trace, ({ from }) => from === process);
   if (!source || request?.payload.round !== round) return undefined;
-  return { text: `${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
+  return { text: say`${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
 }

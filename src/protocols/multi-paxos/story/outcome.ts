@@ -1,4 +1,5 @@
 /** How a run ends: whether there is a leader, and one log. */
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -23,17 +24,17 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: tellNoLeader(clusterOf(world)), safe };
   if (trace.operations.length === 0)
-    return { result: 'fine', text: `${leader} leads. No client sent a command.`, safe };
+    return { result: 'fine', text: say`${leader} leads. No client sent a command.`, safe };
   const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
   const lost = lastStep('apply', trace, ({ detail }) => detail.slot > slots);
   if (lost)
     return {
       result: 'allowed',
-      text: `A disk was lost. Slot ${lost.detail.slot} had been applied, and is now in no server’s state.`,
+      text: say`A disk was lost. Slot ${lost.detail.slot} had been applied, and is now in no server’s state.`,
     };
   const leaders = stepsIn('lead', trace).length;
-  const settled = 'Every command is answered, and no slot has two chosen values.';
-  const text = `<settled>${settled}</settled> Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
+  const settled = say`Every command is answered, and no slot has two chosen values.`;
+  const text = say`<settled>${settled}</settled> Phase 1 was completed ${leaders === 1 ? 'once' : say`${leaders} times`} for ${count(slots, 'slot')}.`;
   return {
     result: 'fine',
     title: 'One log',
@@ -53,14 +54,14 @@ function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
     if (fault.kind !== 'wipe' || fault.at > scenario.duration || !scenario.processes.includes(fault.process)) continue;
     if (saved.some(({ at, process }) => process === fault.process && at < fault.at))
       return {
-        text: `${fault.process} lost its disk and forgot what it promised and accepted, so a slot can get two chosen values.`,
+        text: say`${fault.process} lost its disk and forgot what it promised and accepted, so a slot can get two chosen values.`,
       };
   }
   return undefined;
 }
 
 /** A write that takes effect twice breaks no claim until a client reads it. */
-function tellDoubleEffect(trace: Trace): string | undefined {
+function tellDoubleEffect(trace: Trace): Words | undefined {
   const slots = new Map<string, number>();
   for (const { detail } of stepsIn('apply', trace)) {
     const { slot, command } = detail;
@@ -68,7 +69,7 @@ function tellDoubleEffect(trace: Trace): string | undefined {
     const request = `${command.client}/${command.request}`;
     const first = slots.get(request) ?? slot;
     if (first !== slot)
-      return `One request, ${commandText(command)}, took effect twice: in slots ${first} and ${slot}.`;
+      return say`One request, ${commandText(command)}, took effect twice: in slots ${first} and ${slot}.`;
     slots.set(request, slot);
   }
   return undefined;

@@ -1,5 +1,6 @@
 /** The two phases, and what a new leader does with each open slot. */
 
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -44,7 +45,7 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   arrivals: {
     CatchUp: ({ who, from }) => ({
-      text: `A heartbeat has shown ${from} that it lacks chosen values. It asks ${who} for them.`,
+      text: say`A heartbeat has shown ${from} that it lacks chosen values. It asks ${who} for them.`,
       title: `${from} is behind`,
       weight: 'detail',
     }),
@@ -57,14 +58,14 @@ export const tell = narration<typeof messages, typeof steps>({
   },
 });
 
-function minorityOf({ who, scenario, world, isOriginal }: Occasion): string | undefined {
+function minorityOf({ who, scenario, world, isOriginal }: Occasion): Words | undefined {
   return isOriginal && scenario.faults.length > 0 ? lackOfMajority(clusterOf(world()), who)?.text : undefined;
 }
 
 function ofOldLeader(at: AtEvent<'timer'>): Telling | undefined {
   return tellOldLeader(at, { role: 'leader', epoch: 'ballot' }, (leader, round) =>
     joined([
-      `${at.who} cannot hear the new leader ${leader}. It still thinks that it leads ballot ${round}.`,
+      say`${at.who} cannot hear the new leader ${leader}. It still thinks that it leads ballot ${round}.`,
       minorityOf(at) && 'Without a majority it gets no new value chosen.',
     ]),
   );
@@ -74,11 +75,11 @@ function ofCandidate(at: Occasion): Telling {
   const { who } = at;
   const minority = minorityOf(at);
   if (minority)
-    return { text: `${who} times out and <now>starts phase 1</now>. ${minority}`, title: 'Too few can promise' };
+    return { text: say`${who} times out and <now>starts phase 1</now>. ${minority}`, title: 'Too few can promise' };
   const leader = leaderBehindCut(at);
   const text = leader
-    ? `${who} cannot hear the leader ${leader} over the cut link. It times out and <now>starts phase 1</now>.`
-    : `${who} times out and <now>starts phase 1</now>: one prepare covers all open slots.`;
+    ? say`${who} cannot hear the leader ${leader} over the cut link. It times out and <now>starts phase 1</now>.`
+    : say`${who} times out and <now>starts phase 1</now>: one prepare covers all open slots.`;
   return { text, title: `${who} prepares` };
 }
 
@@ -98,15 +99,15 @@ function inSlot(type: string, slot: number): MessageQuery {
 
 function ofRefusal({ who, event }: AtEvent<'send'>): Telling | undefined {
   if (event.type !== 'Refuse') return undefined;
-  const plain = `${who} refuses the ballot of ${event.to}.`;
-  const text = `${who} refuses the ballot of ${event.to}: it has promised a higher one.`;
+  const plain = say`${who} refuses the ballot of ${event.to}.`;
+  const text = say`${who} refuses the ballot of ${event.to}: it has promised a higher one.`;
   return { text, plain, title: 'A ballot is refused', rule: mayFollow, weight: 'detail', focus: { chain: 1 } };
 }
 
 function ofStepDown({ who, event, world, past }: Occasion): Telling | undefined {
   if (event.cause === undefined || past.kind(event.cause) !== 'receive') return undefined;
   if (world().processes.find(({ id }) => id === who)?.snapshotBefore?.value !== 'leader') return undefined;
-  const text = `${who} hears of a higher ballot from ${past.lanes[past.from(event.cause)]}, and stops leading.`;
+  const text = say`${who} hears of a higher ballot from ${past.lanes[past.from(event.cause)]}, and stops leading.`;
   return { text, title: `${who} steps down`, focus: { chain: 1, effects: false } };
 }
 
@@ -114,24 +115,23 @@ function ofLead({ who, detail: { ballot }, world, past, decided }: AtStep<{ ball
   const focus = { counted: promisesFor(ballot), effects: false };
   const later = lastStep('lead', past, ({ detail }) => isBelow(ballot, detail.ballot));
   if (later !== undefined) {
-    const text = `${who} counts its promises and believes that it leads. But ${later.process} has already won a higher ballot.`;
+    const text = say`${who} counts its promises and believes that it leads. But ${later.process} has already won a higher ballot.`;
     return { text, title: 'An outdated ballot', focus };
   }
   const state = decided(fillsHoles)?.departs && stateIn(server, world(), who);
   const hole = state && openSlots(state, state.next).find((slot) => votesFor(state, slot).length === 0);
   if (hole) {
-    const fault = `leaves the hole in slot ${hole} open`;
-    const text = `${who}, the new leader, <fault>${fault}</fault>. Commands are applied in order, so it cannot apply any later slot.`;
+    const text = say`${who}, the new leader, <fault>leaves the hole in slot ${hole} open</fault>. Commands are applied in order, so it cannot apply any later slot.`;
     return { text, title: 'A hole stays open', weight: 'harm', focus: { ...focus, chain: 0 } };
   }
   const old = stepsIn('lead', past, { latest: 2 })[0]?.process;
-  const now = 'a majority of promises';
+  const now = say`a majority of promises`;
   return {
     text:
       old === who
-        ? `${who} has <now>${now}</now>, so it leads ballot ${ballot.round}. While it leads, it needs only phase 2.`
-        : `${who} has <now>${now}</now>, counting its own. So it leads ballot ${ballot.round} in place of ${old}, after one round trip.`,
-    plain: `${who} leads ballot ${ballot.round}.`,
+        ? say`${who} has <now>${now}</now>, so it leads ballot ${ballot.round}. While it leads, it needs only phase 2.`
+        : say`${who} has <now>${now}</now>, counting its own. So it leads ballot ${ballot.round} in place of ${old}, after one round trip.`,
+    plain: say`${who} leads ballot ${ballot.round}.`,
     title: `${who} leads`,
     weight: ballot.round > 1 ? 'key' : 'turn',
     rule: hasEnoughPromises,
@@ -143,30 +143,31 @@ function ofProposal(at: AtStep<Proposal & { readonly reason: Reason }>): Telling
   const { who, event, past, decided } = at;
   const { slot, command, ballot, reason } = at.detail;
   if (reason === 'request') {
-    const now = `${who} proposes ${commandText(command)} for slot ${slot}`;
+    const now = say`${who} proposes ${commandText(command)} for slot ${slot}`;
     const proposal = { focus: { chain: 1, key: 'Accept' } };
     const minority = minorityOf(at);
     if (minority)
-      return { ...proposal, text: `<now>${now}</now>. ${minority}`, title: 'Too few can accept', weight: 'key' };
-    return { ...proposal, text: `<now>${now}</now>, without a new phase 1.`, title: `Slot ${slot} is proposed` };
+      return { ...proposal, text: say`<now>${now}</now>. ${minority}`, title: 'Too few can accept', weight: 'key' };
+    return { ...proposal, text: say`<now>${now}</now>, without a new phase 1.`, title: `Slot ${slot} is proposed` };
   }
   const also = [{ ...inSlot('Accept', slot), from: who }];
   const focus = { chain: 0, effects: false, counted: promisesFor(ballot), also, key: 'Accept' };
   if (reason === 'hole') {
-    const now = 'fills the hole with a no-op';
-    const text = `No promise reports a value for slot ${slot}, so the new leader <now>${now}</now>. That empty command keeps the hole from blocking later slots.`;
+    const now = say`fills the hole with a no-op`;
+    const text = say`No promise reports a value for slot ${slot}, so the new leader <now>${now}</now>. That empty command keeps the hole from blocking later slots.`;
     return { text, title: `No-op for slot ${slot}`, weight: 'key', focus };
   }
   // Of the proposals of one takeover, the no-op is the news.
   if (lastStep('propose', past, ({ detail }) => detail.reason === 'hole')?.at === event.at) return undefined;
-  const now = `proposes ${commandText(command)} again`;
+  const now = say`proposes ${commandText(command)} again`;
   const takeover = { title: `Slot ${slot} is taken over`, weight: 'key', focus } as const;
-  const because = (why: string) => ({ ...takeover, text: `${who} takes over and <now>${now}</now>: ${why}.` });
-  if (decided(keepsReport)?.departs) return because(`it is the first value that the promises report for slot ${slot}`);
+  const because = (why: Words) => ({ ...takeover, text: say`${who} takes over and <now>${now}</now>: ${why}.` });
+  if (decided(keepsReport)?.departs)
+    return because(say`it is the first value that the promises report for slot ${slot}`);
   const own = lastStep('accept', past, ({ process, detail }) => process === who && detail.slot === slot)?.detail;
   if (own === undefined || isSameCommand(own.command, command))
-    return because(`a promise reports it for slot ${slot}, so it may already be chosen`);
-  const why = `a promise reports it for slot ${slot}, with a higher ballot than its own ${commandText(own.command)}`;
+    return because(say`a promise reports it for slot ${slot}, so it may already be chosen`);
+  const why = say`a promise reports it for slot ${slot}, with a higher ballot than its own ${commandText(own.command)}`;
   return { ...because(why), rule: keepsReport };
 }
 
@@ -179,12 +180,12 @@ function ofSecondChoice({ who, detail, world, departed }: AtStep<Proposal>): Tel
     .find((one) => !isSameCommand(one.command, command));
   const votes = servers.filter(({ accepted }) => isSame(ballot, accepted.get(slot)?.ballot ?? null));
   if (first === undefined || votes.length !== majorityOf(servers.length)) return undefined;
-  const settled = `${commandText(first.command)} was chosen for slot ${slot}`;
-  const fault = `proposes ${commandText(command)}`;
+  const settled = say`${commandText(first.command)} was chosen for slot ${slot}`;
+  const fault = say`proposes ${commandText(command)}`;
   const accept = { ...inSlot('Accept', slot), from: ballot.process, to: who };
   return {
-    text: `<settled>${settled}</settled>, but ${ballot.process} <fault>${fault}</fault>, the first value that it saw. A majority accepts it, so two values are chosen.`,
-    plain: `${settled}. Now a majority has accepted ${commandText(command)} for it too.`,
+    text: say`<settled>${settled}</settled>, but ${ballot.process} <fault>${fault}</fault>, the first value that it saw. A majority accepts it, so two values are chosen.`,
+    plain: say`${settled}. Now a majority has accepted ${commandText(command)} for it too.`,
     title: 'Two values are chosen',
     weight: 'harm',
     focus: { chain: 0, effects: false, also: [promisesFor(ballot), accept], fault: accept },
@@ -197,11 +198,11 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   if (!decision) return undefined;
   const { slot, command } = detail;
   if (decision.departs) {
-    const text = `${who} takes ${commandText(command)} as chosen for slot ${slot}, without hearing from a majority.`;
+    const text = say`${who} takes ${commandText(command)} as chosen for slot ${slot}, without hearing from a majority.`;
     return { text, title: 'No majority', weight: 'key', despite: [hasEnoughAccepts] };
   }
-  const now = `A majority has accepted ${commandText(command)}`;
-  const settled = `it is chosen for slot ${slot}`;
+  const now = say`A majority has accepted ${commandText(command)}`;
+  const settled = say`it is chosen for slot ${slot}`;
   const proposal = lastStep('propose', past, (one) => one.process === who && one.detail.slot === slot);
   const isAsked = proposal?.detail.reason === 'request';
   const reply = { type: 'Reply', from: who, since: event.at };
@@ -210,12 +211,11 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   const hole = (stateIn(server, world(), who)?.applied ?? slot) + 1;
   const choice = { rule: hasEnoughAccepts, despite: [isNew], focus };
   if (hole < slot) {
-    const fault = `slot ${hole} is still open`;
-    const text = `<now>${now}</now>, so <settled>${settled}</settled>. ${who} cannot apply it: in its log, <fault>${fault}</fault>.`;
+    const text = say`<now>${now}</now>, so <settled>${settled}</settled>. ${who} cannot apply it: in its log, <fault>slot ${hole} is still open</fault>.`;
     return { ...choice, text, title: `Slot ${slot} must wait`, weight: 'key' };
   }
   const isPoint = scenario.faults.length === 0 && slot > 1 && isAsked;
-  const text = `<now>${now}</now>, so <settled>${settled}</settled>.${isPoint ? ' The leader ran prepare once for all slots, so each now takes one round trip.' : ''}`;
+  const text = say`<now>${now}</now>, so <settled>${settled}</settled>.${isPoint ? say` The leader ran prepare once for all slots, so each now takes one round trip.` : ''}`;
   return {
     ...choice,
     text,
@@ -227,20 +227,19 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
 function ofSkip({ who, event, detail: { slot, command }, decided, departed }: AtStep<Entry>): Telling | undefined {
   if (departed(isNew, who)?.result === false)
     return {
-      text: `${who} skips ${commandText(command)} in slot ${slot}.`,
+      text: say`${who} skips ${commandText(command)} in slot ${slot}.`,
       title: 'A command is skipped',
       despite: [isNew],
     };
   const facts = decided(hasEnoughAccepts) && decided(isNew)?.facts;
   if (!facts || facts.request !== command?.request || facts.request !== facts.last) return undefined;
-  const settled = `${who} applies it only once`;
   const where = ({ request }: { request: number }) => request === command.request;
   const also = [
     { type: 'Reply', to: command.client, until: event.at - 1, where },
     { type: 'Request', from: command.client, to: who, where },
   ];
   return {
-    text: `A repeated request has put ${commandText(command)} into slot ${slot} too. <settled>${settled}</settled>: it remembers each client’s last request.`,
+    text: say`A repeated request has put ${commandText(command)} into slot ${slot} too. <settled>${who} applies it only once</settled>: it remembers each client’s last request.`,
     title: 'A retry is skipped',
     weight: 'key',
     rule: isNew,
@@ -260,10 +259,10 @@ function ofDoubledRead({ who, event, past, departed }: AtEvent<'respond'>): Tell
   const last = changes.at(-1);
   const first = last && changes.find(({ slot, command }) => slot < last.slot && isSameCommand(command, last.command));
   if (first?.command?.op !== 'append') return undefined;
-  const fault = `${who} reads ${key}=${past.answered(event.operation)?.result}`;
+  const fault = say`${who} reads ${key}=${past.answered(event.operation)?.result}`;
   const also = [{ type: 'Request', from: who, to: leader, until: event.at - 1 }];
   return {
-    text: `One append, ${commandText(first.command)}, arrived again and took slots ${first.slot} and ${last?.slot}. ${leader} has applied both, so <fault>${fault}</fault>.`,
+    text: say`One append, ${commandText(first.command)}, arrived again and took slots ${first.slot} and ${last?.slot}. ${leader} has applied both, so <fault>${fault}</fault>.`,
     despite: [isNew],
     title: 'Applied twice',
     weight: 'harm',

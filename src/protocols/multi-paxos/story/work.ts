@@ -1,5 +1,6 @@
 /** What the servers are for, and what their processes wait for. */
 
+import { say, type Words } from '#say';
 import { lastLeader, nobody } from '#strings/common-cluster.ts';
 import {
   fewest,
@@ -62,20 +63,20 @@ function waitInCluster(process: ProcessId, world: World, { trace }: RunSoFar): W
     const { peers } = state.self;
     const has = (
       answers: readonly ProcessId[],
-      what: string,
+      what: Words,
       isEnough: (count: number) => boolean,
     ): Wait | undefined => {
       const needed = fewest(peers.length + 1, isEnough);
       if (needed <= answers.length || needed > peers.length + 1) return undefined;
       return {
-        text: `${id} has ${answers.length} of the ${needed} ${what}.`,
+        text: say`${id} has ${answers.length} of the ${needed} ${what}.`,
         needs: peers.filter((peer) => !answers.includes(peer)),
       };
     };
     if (roleIn(world, id) === 'candidate')
       return has(
         state.promises.map(({ from }) => from),
-        'promises that it needs',
+        say`promises that it needs`,
         (length) =>
           hasEnoughPromises({ ...state, promises: Array.from({ length }, () => ({ from: id, accepted: [] })) }),
       );
@@ -83,7 +84,7 @@ function waitInCluster(process: ProcessId, world: World, { trace }: RunSoFar): W
     if (slot === undefined) return undefined;
     const votes = votesFor(state, slot);
     return votes.length > 0
-      ? has(votes, `acceptances that slot ${slot} needs`, (accepts) => hasEnoughAccepts(state, { accepts }))
-      : { text: `${id} has proposed nothing for slot ${slot}, and cannot apply later slots before it.` };
+      ? has(votes, say`acceptances that slot ${slot} needs`, (accepts) => hasEnoughAccepts(state, { accepts }))
+      : { text: say`${id} has proposed nothing for slot ${slot}, and cannot apply later slots before it.` };
   });
 }

@@ -1,4 +1,5 @@
 /** Why two nodes are inside at once. */
+import { say } from '#say';
 import type { MessageQuery, Occasion, Telling } from '../../../core/sim/define.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { inOrder } from '../algorithm/lamport.ts';
@@ -14,14 +15,14 @@ export function causeOfClash(at: Occasion, state: Node, other: Node): Cause | un
   const { algorithm } = state.options;
   if (algorithm === 'central' || algorithm === 'token-ring') {
     const [rule, mistake, type] =
-      algorithm === 'central' ? [keepsQueue, 'forgot its queue', 'Grant'] : [oneToken, 'made a new token', 'Token'];
-    const text = `${last} restarted and ${mistake}. So ${other.id} and ${who} each have a ${type.toLowerCase()}`;
+      algorithm === 'central' ? [keepsQueue, 'forgot its queue', 'Grant'] : [oneToken, say`made a new token`, 'Token'];
+    const text = say`${last} restarted and ${mistake}. So ${other.id} and ${who} each have a ${type.toLowerCase()}`;
     return departed(rule, last) && { text, focus: only([other.id, who].map((to) => ({ type, to }))) };
   }
   if (state.timestamp !== other.timestamp || !departed(goesFirst)) return ofOvertaking(at, state, other);
   const replies = { type: 'Reply', from: [who, other.id], to: [who, other.id] };
   return {
-    text: `${other.id} and ${who} both ask with timestamp ${state.timestamp}. Nothing breaks the tie, so neither waits for the other`,
+    text: say`${other.id} and ${who} both ask with timestamp ${state.timestamp}. Nothing breaks the tie, so neither waits for the other`,
     focus: only([{ ...replies, type: 'Request' }, replies], replies),
     rule: goesFirst,
   };
@@ -37,7 +38,7 @@ function ofOvertaking({ who, past, departed }: Occasion, { timestamp }: Node, ot
   if (lastReceived('Request', past.prefix(entry.id), ({ send }) => send === request.send)) return undefined;
   const slow = { ...link, type: 'Request', where: (one: Stamped) => one.timestamp === timestamp };
   return {
-    text: `The reply of ${who} overtook its request, so ${other.id} entered without knowing of that request. Now ${who} enters`,
+    text: say`The reply of ${who} overtook its request, so ${other.id} entered without knowing of that request. Now ${who} enters`,
     focus: only([slow, { ...link, type: 'Reply' }], slow),
   };
 }

@@ -1,5 +1,6 @@
 /** Who got into the critical section, and how many messages that took. */
 
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import type { FocusSpec, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
 import { findMessages, hasArrived } from '../../../story/find-messages.ts';
@@ -16,7 +17,7 @@ export function outcome(world: World, { trace, scenario: { network } }: RunSoFar
   if (clash !== undefined) {
     return {
       result: 'allowed',
-      text: `${listOf(clash)} were in the critical section <fault>at the same time</fault>.`,
+      text: say`${listOf(clash)} were in the critical section <fault>at the same time</fault>.`,
     };
   }
   const entries = stepsIn('enter', trace).length;
@@ -32,14 +33,14 @@ export function outcome(world: World, { trace, scenario: { network } }: RunSoFar
     ({ status, snapshot }) => status !== 'crashed' && snapshot.value === 'waiting',
   );
   const sent = world.links.reduce((sum, link) => sum + link.sent, 0);
-  const settled = 'Only one node was inside at a time';
+  const settled = say`Only one node was inside at a time`;
   return {
     result: 'fine',
-    safe: `${settled}.`,
+    safe: say`${settled}.`,
     isKey,
     focus,
     risk: network.loss > 0 && network.transport === 'datagram' ? LOSSY : undefined,
-    text: `<settled>${settled}</settled>${isWaiting ? '' : ', and nobody is left waiting'}. The nodes sent ${count(sent, 'message')} for ${count(entries, 'turn')}.`,
+    text: say`<settled>${settled}</settled>${isWaiting ? '' : say`, and nobody is left waiting`}. The nodes sent ${count(sent, 'message')} for ${count(entries, 'turn')}.`,
   };
 }
 

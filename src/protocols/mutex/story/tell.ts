@@ -1,6 +1,7 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
+import { say, uncoloured, type Words } from '#say';
 import { own } from '../../../core/base/own.ts';
-import { count, untagged } from '../../../core/base/words.ts';
+import { count } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -21,21 +22,21 @@ import { goesFirst, hasReplies, type Node } from '../algorithm/state.ts';
 import { isInside } from '../figures/scene.ts';
 import { causeOfClash } from './clash.ts';
 
-type Words = Readonly<Record<Options['algorithm'], string>>;
+type ByAlgorithm = Readonly<Record<Options['algorithm'], string>>;
 
-const ASKS: Words = {
+const ASKS: ByAlgorithm = {
   central: 'asks the coordinator',
   'token-ring': 'waits for the token',
   lamport: 'sends its request to all others',
   'ricart-agrawala': 'asks all others for permission',
 };
-const ENTERS: Words = {
+const ENTERS: ByAlgorithm = {
   central: 'has the coordinator’s grant',
   'token-ring': 'has the token',
   lamport: 'has all replies and is first in its queue',
   'ricart-agrawala': 'has a reply from all others',
 };
-const LEAVES: Words = {
+const LEAVES: ByAlgorithm = {
   central: 'tells the coordinator',
   'token-ring': 'passes the token on',
   lamport: 'tells all others to remove its request',
@@ -46,7 +47,7 @@ export const tell = narration<typeof messages, typeof steps>({
   roles: {
     waiting(at) {
       const now = wordsFor(at, ASKS);
-      const text = `${at.who} wants to enter the critical section, and <now>${now}</now>.`;
+      const text = say`${at.who} wants to enter the critical section, and <now>${now}</now>.`;
       return { text, title: `${at.who} asks`, focus: { chain: 0 } };
     },
   },
@@ -54,10 +55,10 @@ export const tell = narration<typeof messages, typeof steps>({
     enter: ofEntry,
     exit(at) {
       const now = wordsFor(at, LEAVES);
-      return { text: `${at.who} leaves, and <now>${now}</now>.`, title: `${at.who} leaves` };
+      return { text: say`${at.who} leaves, and <now>${now}</now>.`, title: `${at.who} leaves` };
     },
     ignore: ({ who }) => ({
-      text: `${who} ignores this token: by its number, it looks like an old copy.`,
+      text: say`${who} ignores this token: by its number, it looks like an old copy.`,
       title: 'An old token',
       focus: { chain: 1 },
     }),
@@ -68,44 +69,44 @@ export const tell = narration<typeof messages, typeof steps>({
   events: { crash: ofCrash },
 });
 
-function wordsFor({ scenario }: Occasion, words: Words): string {
+function wordsFor({ scenario }: Occasion, words: ByAlgorithm): string {
   return own(words, String(scenario.options.algorithm)) ?? words[options.algorithm.fallback];
 }
 
 function ofQueued({ who, from, world, decided }: AtArrival<Stamped>): Telling | undefined {
   const first = stateIn(node, world(), who)?.queue[0]?.process ?? from;
   if (decided(grants)?.result !== false || first === from) return undefined;
-  const text = `${first} is first in the coordinator’s queue, so ${from} has to wait.`;
+  const text = say`${first} is first in the coordinator’s queue, so ${from} has to wait.`;
   return { text, title: `${from} is queued`, rule: grants };
 }
 
 function ofEarlyReply({ who, from, world }: AtArrival<Stamped>): Telling | undefined {
   if (!stateIn(node, world(), who)?.early.some((one) => one.from === from && one.type === 'Reply')) return undefined;
   return {
-    text: `${who} holds the reply of ${from} back, because an earlier message from ${from} has not arrived.`,
+    text: say`${who} holds the reply of ${from} back, because an earlier message from ${from} has not arrived.`,
     title: 'A reply is held back',
     focus: { chain: 1, also: [{ type: 'Request', from, to: who }] },
   };
 }
 
 function ofTie({ who, detail, decided }: AtStep<{ readonly other: ProcessId; readonly timestamp: number }>): Telling {
-  const both = `${detail.other} and ${who} both ask with timestamp ${detail.timestamp}`;
+  const both = say`${detail.other} and ${who} both ask with timestamp ${detail.timestamp}`;
   const tie = { title: 'A tie', focus: requestsOf([who, detail.other]) };
   const order = decided(goesFirst);
-  if (order?.departs) return { ...tie, text: `${both}, and nothing breaks the tie.` };
-  if (!order?.result || order.facts.stamp !== order.facts.otherStamp) return { ...tie, text: `${both}.` };
-  return { ...tie, text: `${both}, and the lower node number wins.`, rule: goesFirst, assumes: [goesFirst] };
+  if (order?.departs) return { ...tie, text: say`${both}, and nothing breaks the tie.` };
+  if (!order?.result || order.facts.stamp !== order.facts.otherStamp) return { ...tie, text: say`${both}.` };
+  return { ...tie, text: say`${both}, and the lower node number wins.`, rule: goesFirst, assumes: [goesFirst] };
 }
 
 function ofDeferral({ who, detail: { to }, event, decided }: AtStep<{ readonly to: ProcessId }>): Telling {
   const { stamp, otherStamp } = decided(goesFirst)?.facts ?? {};
   const why =
     stamp === otherStamp
-      ? `Both ask with timestamp ${stamp}, and the lower node number wins`
-      : 'The lower timestamp wins';
+      ? say`Both ask with timestamp ${stamp}, and the lower node number wins`
+      : say`The lower timestamp wins`;
   const missing = { type: 'Reply', from: who, to: [to], since: event.at, words: 'reply deferred' };
   return {
-    text: `${why}: ${who} <fault>defers its reply to ${to}</fault>.`,
+    text: say`${why}: ${who} <fault>defers its reply to ${to}</fault>.`,
     title: `${who} defers`,
     assumes: [goesFirst],
     despite: [newClock],
@@ -123,14 +124,14 @@ function ofCrash({ who, world }: Occasion): Telling | undefined {
   if (process === undefined || process.snapshot.value === 'idle') return undefined;
   const when =
     process.snapshot.value === 'inside'
-      ? 'inside the critical section, without releasing it'
-      : 'while it waits to enter. It forgets that it has asked';
-  return { text: `<fault>${who} crashes</fault> ${when}.` };
+      ? say`inside the critical section, without releasing it`
+      : say`while it waits to enter. It forgets that it has asked`;
+  return { text: say`<fault>${who} crashes</fault> ${when}.` };
 }
 
-function groundsOf({ who, decided }: Occasion, { options: { algorithm }, queue }: Node): string {
+function groundsOf({ who, decided }: Occasion, { options: { algorithm }, queue }: Node): Words {
   const { replies = 0, others = 0 } = decided(hasReplies)?.facts ?? {};
-  if (replies < others) return `has a reply from ${replies} of ${count(others, 'other node')}`;
+  if (replies < others) return say`has a reply from ${replies} of ${count(others, 'other node')}`;
   return algorithm === 'lamport' && queue[0]?.process !== who ? 'has all replies' : ENTERS[algorithm];
 }
 
@@ -146,22 +147,22 @@ function ofEntry(at: Occasion): Telling | undefined {
   const chain = algorithm === 'token-ring' ? 0 : 1;
   const focus: FocusSpec = { chain, effects: false, also, counted: permission, settled: permission };
   const settled = groundsOf(at, state);
-  const enters = `${who} <settled>${settled}</settled>, so it enters the critical section.`;
+  const enters = say`${who} <settled>${settled}</settled>, so it enters the critical section.`;
   const others = world.processes.filter(({ id, status }) => id !== who && status !== 'crashed');
   const inside = stateIn(node, world, others.find(isInside)?.id);
   if (inside !== undefined) {
     const cause = causeOfClash(at, state, inside);
-    const plain = `${untagged(enters)} But <fault>${inside.id} is inside too</fault>.`;
-    const text = cause ? `${cause.text}: <fault>both are in the critical section</fault>.` : plain;
+    const plain = say`${uncoloured(enters)} But <fault>${inside.id} is inside too</fault>.`;
+    const text = cause ? say`${cause.text}: <fault>both are in the critical section</fault>.` : plain;
     return { focus, ...cause, text, plain, title: 'Two are inside', weight: 'harm' };
   }
-  const text = `${algorithmOf(state).title}: ${enters}`;
+  const text = say`${algorithmOf(state).title}: ${enters}`;
   const entry = { text, plain: text, title: `${who} enters`, focus, rule: hasReplies };
   const [down] = withStatus(world, 'crashed', state.processes).filter((id) => id !== coordinatorOf(state));
   if (algorithm === 'central' && down !== undefined) {
     return {
       ...entry,
-      text: `${text} <fault>${down} is down</fault>, but its permission is not needed.`,
+      text: say`${text} <fault>${down} is down</fault>, but its permission is not needed.`,
       weight: 'key',
     };
   }
@@ -170,13 +171,13 @@ function ofEntry(at: Occasion): Telling | undefined {
   if (waiters.length === 0) return entry;
   if (deferred === undefined) {
     const asking = { ...focus, also: [...also, { type: 'Acquire', from: waiters[0] }] };
-    return { ...entry, text: `${text} ${waiters[0]} still waits.`, weight: 'key', focus: asking };
+    return { ...entry, text: say`${text} ${waiters[0]} still waits.`, weight: 'key', focus: asking };
   }
   const missing = { type: 'Reply', from: who, to: [deferred], since: world.at, words: `${who} defers` };
   return {
     ...entry,
     assumes: [hasReplies],
-    text: `${text} It <fault>defers its own reply</fault> until it leaves, so ${deferred} waits.`,
+    text: say`${text} It <fault>defers its own reply</fault> until it leaves, so ${deferred} waits.`,
     weight: 'key',
     focus: { ...focus, missing, key: 'Reply' },
   };

@@ -1,4 +1,5 @@
 /** None of the algorithms has a timeout: they bear any delay, and no loss. */
+import { say } from '#say';
 import {
   eventsOfKind,
   type Fault,
@@ -39,16 +40,16 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   const entries = stepsIn('enter', trace, { process }).filter(isEarlier).length;
   const isInside = entries > stepsIn('exit', trace, { process }).filter(isEarlier).length;
   if (isInside && fault.kind === 'pause')
-    return harmful(`${process} is in the critical section, and no other node can enter until ${process} leaves it.`);
-  if (algorithm === 'token-ring') return harmful(`The token must pass every node of the ring, ${process} too.`);
+    return harmful(say`${process} is in the critical section, and no other node can enter until ${process} leaves it.`);
+  if (algorithm === 'token-ring') return harmful(say`The token must pass every node of the ring, ${process} too.`);
   if (algorithm !== 'central')
     return isAwaited(process, at, until, trace)
-      ? harmful(`A node enters only with a reply from every other node, ${process} too.`)
+      ? harmful(say`A node enters only with a reply from every other node, ${process} too.`)
       : undefined;
   if (process === coordinatorOf(state))
-    return harmful(`${process} is the coordinator, and every entry needs its grant.`);
+    return harmful(say`${process} is the coordinator, and every entry needs its grant.`);
   const othersEnter = stepsIn('enter', trace).some((one) => one.at >= at && one.at < until && one.process !== process);
-  return othersEnter && ifHarmless(`A node needs only the coordinator’s grant, and no permission from ${process}.`);
+  return othersEnter && ifHarmless(say`A node needs only the coordinator’s grant, and no permission from ${process}.`);
 }
 
 /** Another node asks `process` before `until`, and has not entered by `since`. */

@@ -1,5 +1,6 @@
 /** Every node that asks should get into the critical section. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -49,7 +50,7 @@ export function work(world: World, { trace }: RunSoFar): readonly Work[] {
       tell: ({ waiting }) =>
         waiting === 0
           ? 'No node is blocked.'
-          : `${waiters.length > 3 ? count(waiters.length, 'node') : listOf(waiters)} still ${waiters.length === 1 ? 'waits' : 'wait'} to enter.`,
+          : say`${waiters.length > 3 ? count(waiters.length, 'node') : listOf(waiters)} still ${waiters.length === 1 ? 'waits' : 'wait'} to enter.`,
       wait: 'The wait for one entry',
     },
     {
@@ -86,7 +87,7 @@ function requestJobs(trace: Trace): readonly Job[] {
 }
 
 /** What would block a new request, even if nobody asks in this run. Empty if nothing does. */
-function outageOf(world: World): string {
+function outageOf(world: World): Words {
   const living = world.processes.filter(({ status }) => status !== 'crashed');
   if (living.length === 0) return 'All nodes are down.';
   const states = living.flatMap(({ snapshot }) => stateOf(node, snapshot) ?? []);
@@ -100,7 +101,7 @@ function outageOf(world: World): string {
   if (obstacle !== undefined) return obstacle;
   if (messages.length > 0 || algorithm === 'ricart-agrawala') return '';
   const stuck = states.find(({ queue: [head] }) => head && !states.some((one) => isSame(head, ownRequest(one))));
-  return stuck === undefined ? '' : `An old request of ${stuck.queue[0]?.process} blocks the queue of ${stuck.id}.`;
+  return stuck === undefined ? '' : say`An old request of ${stuck.queue[0]?.process} blocks the queue of ${stuck.id}.`;
 }
 
 /** The nodes that a request needs, apart from those in `available`. */
@@ -113,22 +114,22 @@ function lacking(state: Node, available: readonly ProcessId[]): readonly Process
   return available.length > needed ? [] : absent;
 }
 
-function tellStopped(state: Node, world: World): string | undefined {
+function tellStopped(state: Node, world: World): Words | undefined {
   const needed = lacking(state, withStatus(world, 'up', state.processes));
   const inside = world.processes.filter(({ snapshot }) => snapshot.value === 'inside').map(({ id }) => id);
   const [down] = withStatus(world, 'crashed', needed);
   const [paused] = withStatus(world, 'paused', [...needed, ...inside]);
   const outage =
-    state.options.algorithm === 'token-ring' ? 'The token cannot go round' : 'No new request can be granted';
-  return down ? `${outage} while ${down} is down.` : paused && `${outage} while ${paused} is paused.`;
+    state.options.algorithm === 'token-ring' ? say`The token cannot go round` : say`No new request can be granted`;
+  return down ? say`${outage} while ${down} is down.` : paused && say`${outage} while ${paused} is paused.`;
 }
 
 /** A ring needs only some links, and a cut there loses the token. */
-function tellCutOff(state: Node, world: World): string | undefined {
+function tellCutOff(state: Node, world: World): Words | undefined {
   const { id, options } = state;
   if (options.algorithm === 'token-ring' || withStatus(world, 'up', [id]).length === 0) return undefined;
   const [other] = withStatus(world, 'up', lacking(state, [id, ...inReach(world, id, othersOf(state))]));
-  return other && `No new request of ${id} can be granted while it is cut off from ${other}.`;
+  return other && say`No new request of ${id} can be granted while it is cut off from ${other}.`;
 }
 
 export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
@@ -144,7 +145,7 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   if (state === undefined) return undefined;
   const { algorithm } = state.options;
   if (algorithm === 'token-ring')
-    return { text: joined([`${who} waits for the token.`, tellObstacles(world, undefined, othersOf(state))]) };
+    return { text: joined([say`${who} waits for the token.`, tellObstacles(world, undefined, othersOf(state))]) };
   if (algorithm === 'central') return waitForGrant(state, world, trace);
   const needs = missingReplies(state);
   const ahead = algorithm === 'lamport' && needs.length === 0 ? aheadOf(state) : undefined;
@@ -153,16 +154,16 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   return {
     needs,
     assumes: [hasReplies],
-    plain: `${who} has replies from ${state.replies.length} of ${count(othersOf(state).length, 'other node')}, and still waits.`,
+    plain: say`${who} has replies from ${state.replies.length} of ${count(othersOf(state).length, 'other node')}, and still waits.`,
     text: joined([
-      `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
+      say`${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
       // That a node is down says more than the loss that follows from it.
       tellLoss(
         state,
         needs.filter((id) => withStatus(world, 'crashed', [id]).length === 0),
         trace,
       ),
-      deferring && `${deferring} has deferred its reply.`,
+      deferring && say`${deferring} has deferred its reply.`,
     ]),
   };
 }
@@ -177,19 +178,22 @@ function waitForGrant(state: Node, world: World, trace: Trace): Wait {
   const first = stateIn(node, world, coordinator)?.queue[0];
   if (first && placeIn(world, coordinator, state) > 0) return behind(state.id, first, coordinator, world);
   const needs = [coordinator];
-  return { text: joined([`${state.id} waits for a grant from ${coordinator}.`, tellLoss(state, needs, trace)]), needs };
+  return {
+    text: joined([say`${state.id} waits for a grant from ${coordinator}.`, tellLoss(state, needs, trace)]),
+    needs,
+  };
 }
 
 /** The loss of the node's current request to one of `peers`, or of the answer to it. */
-function tellLoss({ id, timestamp }: Node, peers: readonly ProcessId[], trace: Trace): string | undefined {
+function tellLoss({ id, timestamp }: Node, peers: readonly ProcessId[], trace: Trace): Words | undefined {
   for (const loss of trace.streams ? [] : eventsOfKind(trace, 'lost')) {
     const message = messageAt(trace, trace.cause(loss));
     if (message === undefined || message.type === 'Token' || message.payload.timestamp !== timestamp) continue;
     const { from, to } = endsOf(trace, trace.cause(loss));
     if (from === id && peers.includes(to) && ['Request', 'Acquire'].includes(message.type))
-      return `Its request to ${to} was lost, and is not sent again.`;
+      return say`Its request to ${to} was lost, and is not sent again.`;
     if (to === id && peers.includes(from) && ['Reply', 'Grant'].includes(message.type))
-      return `The answer of ${from} was lost, and is not sent again.`;
+      return say`The answer of ${from} was lost, and is not sent again.`;
   }
   return undefined;
 }
@@ -199,7 +203,7 @@ function behind(who: ProcessId, first: Request, keeper: ProcessId, world: World)
   const rival = stateIn(node, world, first.process);
   const isOld = rival !== undefined && !isSame(first, ownRequest(rival));
   return {
-    text: `${who} is queued behind ${isOld ? 'an old' : 'the'} request of ${first.process}, and waits for its release.`,
+    text: say`${who} is queued behind ${isOld ? 'an old' : 'the'} request of ${first.process}, and waits for its release.`,
     needs: [first.process, keeper],
     via: keeper,
   };

@@ -1,4 +1,5 @@
 /** How a run ends: whether the shop is paid, and all follow one chain. */
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -28,13 +29,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (lost !== undefined) {
     const unpaid = lost.payer;
     const risk = riskIn(world, run, [unpaid]);
-    const lesson = risk?.text ?? 'A confirmed payment is never quite final.';
-    const loss = spendOf(best, unpaid) ? `gives the coin back to ${unpaid}` : 'lacks the payment';
+    const lesson = risk?.text ?? say`A confirmed payment is never quite final.`;
+    const loss = spendOf(best, unpaid) ? say`gives the coin back to ${unpaid}` : 'lacks the payment';
     const isSound = run.verdicts.every(({ holds }) => holds !== false);
-    const plain = `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}.`;
+    const plain = say`${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}.`;
     return {
       result: 'allowed',
-      text: isSound ? `${plain} ${lesson}` : plain,
+      text: isSound ? say`${plain} ${lesson}` : plain,
       plain,
       risk,
       assumes: [isUnspent, switches, delivers],
@@ -44,40 +45,40 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (twice !== undefined)
     return {
       result: 'allowed',
-      text: `${SHOP} lost its record of the sale, and gave ${twice} another bike for the same coin.`,
+      text: say`${SHOP} lost its record of the sale, and gave ${twice} another bike for the same coin.`,
     };
   const attacker = statesIn(miner, world).find(({ secret }) => secret !== null);
   if (attacker !== undefined)
     return {
       result: 'open',
-      text: `The attack is not decided. ${raceText(attacker.id, leadOf(attacker))}`,
-      plain: `${attacker.id} still mines in secret.`,
+      text: say`The attack is not decided. ${raceText(attacker.id, leadOf(attacker))}`,
+      plain: say`${attacker.id} still mines in secret.`,
       assumes: [publishes],
-      safe: buyers.includes(attacker.id) ? `${attacker.id} has the bike; the attack is undecided.` : undefined,
+      safe: buyers.includes(attacker.id) ? say`${attacker.id} has the bike; the attack is undecided.` : undefined,
     };
   if (pending[0])
     return {
       result: 'open',
-      text: `${pending[0].payer} has the bike, but the longest chain lacks the payment so far.`,
+      text: say`${pending[0].payer} has the bike, but the longest chain lacks the payment so far.`,
     };
   if (best.tip.height === 0) return { result: 'open', text: 'No running node has a block yet.' };
   const loser = lastStep('abandon', run.trace, ({ process }) => buyers.includes(process))?.process;
-  const safe = loser && `${loser} got the bike, but paid for it.`;
+  const safe = loser && say`${loser} got the bike, but paid for it.`;
   const other = nodes.find((node) => node.best.tip.id !== best.tip.id);
   if (other !== undefined)
     return {
       result: 'open',
-      text: `The nodes do not agree yet: ${first.id} is on ${best.tip.id}, and ${other.id} on ${other.best.tip.id}.`,
+      text: say`The nodes do not agree yet: ${first.id} is on ${best.tip.id}, and ${other.id} on ${other.best.tip.id}.`,
       safe,
     };
   const stale = staleBlocks(first, run);
   const all = nodes.length === run.scenario.processes.length ? 'All nodes' : 'All running nodes';
   const text = joined([
-    `${all} follow one chain of ${count(best.tip.height, 'block')}.`,
+    say`${all} follow one chain of ${count(best.tip.height, 'block')}.`,
     buyers.length > 0 &&
-      `${loser ? `${loser} has given up the attack, and ` : ''}${SHOP} is paid${stepsIn('undo', run.trace).length > 0 ? ', after a payment was undone for a while' : ''}.`,
+      say`${loser ? say`${loser} has given up the attack, and ` : ''}${SHOP} is paid${stepsIn('undo', run.trace).length > 0 ? say`, after a payment was undone for a while` : ''}.`,
     stale.length > 0 &&
-      `${stale.length > 3 ? `${stale.length} other blocks` : listOf(stale)} ${stale.length > 1 ? 'are' : 'is'} left behind.`,
+      say`${stale.length > 3 ? say`${stale.length} other blocks` : listOf(stale)} ${stale.length > 1 ? 'are' : 'is'} left behind.`,
   ]);
   return { result: 'fine', text, risk: riskIn(world, run, buyers) };
 }
@@ -87,7 +88,7 @@ function riskIn(world: World, { trace }: RunSoFar, buyers: readonly ProcessId[])
   const damage = 'payment-undone';
   if (stepsIn('deliver', trace).some(({ detail }) => detail.block === null && buyers.includes(detail.payer)))
     return {
-      text: `${SHOP} waited for no confirmation, so any block that spends the coin otherwise can undo the payment.`,
+      text: say`${SHOP} waited for no confirmation, so any block that spends the coin otherwise can undo the payment.`,
       damage,
     };
   const attackers = stepsIn('pay', trace).flatMap(({ process, detail }) => (detail.isAttack ? [process] : []));
@@ -96,7 +97,7 @@ function riskIn(world: World, { trace }: RunSoFar, buyers: readonly ProcessId[])
       share >= 50 && options.mining === 'random' && attackers.includes(id) && buyers.includes(id),
   );
   if (strong === undefined) return undefined;
-  const text = `The attacker ${strong.id} has ${Math.round(strong.share)} % of the mining power, so no number of confirmations is safe.`;
+  const text = say`The attacker ${strong.id} has ${Math.round(strong.share)} % of the mining power, so no number of confirmations is safe.`;
   return { text, damage };
 }
 
@@ -107,10 +108,10 @@ function staleBlocks({ chains, best }: Node, { trace }: RunSoFar): readonly stri
     .filter((id) => !kept.has(id));
 }
 
-export function raceText(attacker: ProcessId, lead: number): string {
+export function raceText(attacker: ProcessId, lead: number): Words {
   return lead > 0
-    ? `${attacker}’s secret chain is ahead, and ${attacker} waits to see the payment confirmed.`
-    : `${attacker}’s secret chain needs ${count(1 - lead, 'more block')} to be longer than the public one that ${attacker} knows.`;
+    ? say`${attacker}’s secret chain is ahead, and ${attacker} waits to see the payment confirmed.`
+    : say`${attacker}’s secret chain needs ${count(1 - lead, 'more block')} to be longer than the public one that ${attacker} knows.`;
 }
 
 /** The nodes that are up, the one with the longest chain first. */

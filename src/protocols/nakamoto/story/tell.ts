@@ -1,4 +1,5 @@
 /** The sentences above the figure. */
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -39,26 +40,26 @@ export const tell = narration<typeof messages, typeof steps>({
     mine: (at) => withSimultaneous(at.detail.how === 'secret' ? ofSecretBlock(at) : ofBlock(at), at),
     store: ofStored,
     fetch: ({ who, detail }) => ({
-      text: `${who} gets block ${detail.block}, but lacks ${detail.parent}, the block before it. ${who} asks for the missing part of that chain.`,
+      text: say`${who} gets block ${detail.block}, but lacks ${detail.parent}, the block before it. ${who} asks for the missing part of that chain.`,
       title: `${who} lacks a block`,
       focus: { chain: 1 },
     }),
     reject: ({ who, detail }) => ({
       ...KEY,
-      text: `${who} rejects block ${detail.block}: ${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
+      text: say`${who} rejects block ${detail.block}: ${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
       title: `${who} rejects ${detail.block}`,
       rule: isUnspent,
     }),
     pay: ({ who, detail }) => ({
-      text: `${who} pays ${SHOP} a coin for a bike${detail.isAttack ? ', and starts to mine a secret chain without that payment' : '. The payment counts only once it is in a block'}.`,
+      text: say`${who} pays ${SHOP} a coin for a bike${detail.isAttack ? say`, and starts to mine a secret chain without that payment` : say`. The payment counts only once it is in a block`}.`,
       title: `${who} pays`,
       despite: [publishes, givesUp],
       weight: 'key',
     }),
-    decline: ({ who, detail }) => ({ text: `${who} ${detail.reason}.`, title: `${who} cannot pay` }),
+    decline: ({ who, detail }) => ({ text: say`${who} ${detail.reason}.`, title: `${who} cannot pay` }),
     reveal: ({ who, detail }) => ({
-      text: `As far as ${who} knows, ${detail.block} puts the secret chain ${count(detail.lead, 'block')} ahead, and the payment has enough confirmations for ${SHOP}. So ${who} publishes the chain.`,
-      plain: `${who} stops mining in secret, and publishes the chain up to ${detail.block}.`,
+      text: say`As far as ${who} knows, ${detail.block} puts the secret chain ${count(detail.lead, 'block')} ahead, and the payment has enough confirmations for ${SHOP}. So ${who} publishes the chain.`,
+      plain: say`${who} stops mining in secret, and publishes the chain up to ${detail.block}.`,
       title: `${who} publishes the chain`,
       weight: 'key',
       rule: publishes,
@@ -66,7 +67,7 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     abandon: ({ who, detail }) => ({
       ...KEY,
-      text: `${who} is ${count(detail.behind, 'block')} behind the public chain that ${who} knows, and gives up the attack.`,
+      text: say`${who} is ${count(detail.behind, 'block')} behind the public chain that ${who} knows, and gives up the attack.`,
       title: `${who} gives up`,
       rule: givesUp,
     }),
@@ -74,7 +75,7 @@ export const tell = narration<typeof messages, typeof steps>({
     undo: ofUndone,
     regain: ({ who, detail }) => ({
       ...KEY,
-      text: `${detail.payer}’s payment is in ${who}’s chain again, so the bike is paid for.`,
+      text: say`${detail.payer}’s payment is in ${who}’s chain again, so the bike is paid for.`,
       title: 'The payment is back',
       despite: [switches, delivers],
     }),
@@ -87,8 +88,8 @@ function ofDrift({ event, scenario: { faults, options } }: AtEvent<'fault'>): Te
   if (event.phase !== 'begin' || options.mining === 'manual') return undefined;
   if (fault?.kind !== 'drift' || fault.ppm === 0 || !isMiner(fault.process)) return undefined;
   const { process, ppm } = fault;
-  const consequence = `In this model, a ${ppm > 0 ? 'fast clock means more' : 'slow clock means less'} mining power.`;
-  const text = `The clock of ${process} runs ${Math.abs(ppm) / 10_000} % ${ppm > 0 ? 'fast' : 'slow'}. ${consequence}`;
+  const consequence = say`In this model, a ${ppm > 0 ? say`fast clock means more` : say`slow clock means less`} mining power.`;
+  const text = say`The clock of ${process} runs ${Math.abs(ppm) / 10_000} % ${ppm > 0 ? 'fast' : 'slow'}. ${consequence}`;
   return { text, title: 'A clock drifts', consequence };
 }
 
@@ -96,11 +97,11 @@ function ofDrift({ event, scenario: { faults, options } }: AtEvent<'fault'>): Te
 function withSimultaneous(telling: Telling, { who, event, past }: Occasion): Telling {
   const others = stepsIn('mine', past, RECENT).filter(({ at, process }) => at === event.at && process !== who);
   if (others.length === 0) return telling;
-  const finds = listOf(others.map(({ process, detail }) => `${process} finds ${detail.block.id}`));
+  const finds = listOf(others.map(({ process, detail }) => say`${process} finds ${detail.block.id}`));
   return {
     ...telling,
-    text: `${finds}. ${telling.text}`,
-    plain: telling.plain && `${finds}. ${telling.plain}`,
+    text: say`${finds}. ${telling.text}`,
+    plain: telling.plain && say`${finds}. ${telling.plain}`,
     covers: (fault) =>
       fault.kind === 'trigger' && fault.timer === 'mine' && others.some(({ process }) => process === fault.process),
   };
@@ -114,16 +115,17 @@ function ofDelivery({
 }: AtStep<StepsOf<Pick<typeof steps, 'deliver'>>['detail']>): Telling {
   const { payer, block, confirmations } = detail;
   const settled = count(confirmations, 'confirmation');
-  const blocks = confirmations === 1 ? `block ${block}` : `${block} and ${count(confirmations - 1, 'block')} after it`;
+  const blocks =
+    confirmations === 1 ? say`block ${block}` : say`${block} and ${count(confirmations - 1, 'block')} after it`;
   const secret = stateIn(miner, world(), payer)?.secret;
   const behind = secret ? (stateIn(shop, world(), who)?.best.tip.height ?? 0) - secret.tip.height : 0;
   return {
     ...KEY,
     text: joined([
       block === null
-        ? `${who} sees ${payer}’s payment, and hands over the bike with <settled>${settled}</settled>: it waits for no block.`
-        : `${payer}’s payment has <settled>${settled}</settled> (${blocks}), so ${who} hands over the bike.`,
-      behind > 0 && `${payer}’s secret chain is ${count(behind, 'block')} behind.`,
+        ? say`${who} sees ${payer}’s payment, and hands over the bike with <settled>${settled}</settled>: it waits for no block.`
+        : say`${payer}’s payment has <settled>${settled}</settled> (${blocks}), so ${who} hands over the bike.`,
+      behind > 0 && say`${payer}’s secret chain is ${count(behind, 'block')} behind.`,
     ]),
     title: `${who} delivers to ${payer}`,
     despite: [delivers, switches],
@@ -145,16 +147,16 @@ function ofUndone({ who, detail: { payer, isSpent }, scenario, past }: AtStep<Un
   const sale = lastStep('deliver', past, ({ detail }) => detail.payer === payer);
   const wasSecret = found?.detail.how === 'secret';
   const wasCutOff = !wasSecret && found && sale && isCutOffFromShop(found.process, sale.at, scenario);
-  const fault = 'The payment is undone';
+  const fault = say`The payment is undone`;
   return {
     text: joined([
-      `${who} sold ${payer} a bike${wasCutOff ? ` while cut off from ${found.process}` : ''}.`,
-      `Now it switches to a <settled>longer chain</settled>${wasSecret ? ` that ${found.process} mined in secret` : ''}.`,
+      say`${who} sold ${payer} a bike${wasCutOff ? say` while cut off from ${found.process}` : ''}.`,
+      say`Now it switches to a <settled>longer chain</settled>${wasSecret ? say` that ${found.process} mined in secret` : ''}.`,
       isSpent
-        ? `<fault>${fault}</fault>: ${payer} has both the bike and the coin.`
-        : `<fault>${fault}</fault>, and must be mined again.`,
+        ? say`<fault>${fault}</fault>: ${payer} has both the bike and the coin.`
+        : say`<fault>${fault}</fault>, and must be mined again.`,
     ]),
-    plain: `${who} sold ${payer} a bike, and now switches to ${tip}. ${fault}.`,
+    plain: say`${who} sold ${payer} a bike, and now switches to ${tip}. ${fault}.`,
     title: fault,
     weight: 'harm',
     rule: switches,
@@ -163,32 +165,32 @@ function ofUndone({ who, detail: { payer, isSpent }, scenario, past }: AtStep<Un
 }
 
 function ofBlock({ who, detail: { block, how }, past }: AtStep<Mined>): Telling {
-  const finds = `${who} finds block ${block.id}`;
+  const finds = say`${who} finds block ${block.id}`;
   if (how === 'invalid')
     return {
-      text: `${finds} and cheats: it spends ${who}’s coin a second time.`,
+      text: say`${finds} and cheats: it spends ${who}’s coin a second time.`,
       title: `${who} cheats`,
       weight: 'key',
     };
   const payers = block.payments.filter(({ payee }) => payee === SHOP).map(({ payer }) => payer);
-  const holds = payers.length > 0 && `It holds the payment${payers.length > 1 ? 's' : ''} of ${listOf(payers)}.`;
+  const holds = payers.length > 0 && say`It holds the payment${payers.length > 1 ? 's' : ''} of ${listOf(payers)}.`;
   const rival = stepsIn('mine', past, RECENT).find(
     ({ detail }) => detail.how === 'honest' && detail.block.parent === block.parent && detail.block.id !== block.id,
   )?.detail.block;
   if (rival === undefined) {
     const suffix = block.id.includes('.') && 'The suffix marks a block found after a disk wipe.';
-    const givenUp = lastStep('abandon', past, ({ process }) => process === who) && `${who} has given up the attack.`;
-    const text = joined([`${finds}, adds it after ${block.parent} and broadcasts it.`, holds || suffix || givenUp]);
+    const givenUp = lastStep('abandon', past, ({ process }) => process === who) && say`${who} has given up the attack.`;
+    const text = joined([say`${finds}, adds it after ${block.parent} and broadcasts it.`, holds || suffix || givenUp]);
     return { text, title: `${who} finds ${block.id}` };
   }
   const where = ({ blocks }: Blocks) => blocks[0]?.id === rival.id;
   return {
     text: joined([
-      `${finds} without knowing of ${rival.id}.`,
+      say`${finds} without knowing of ${rival.id}.`,
       holds,
-      `Both follow ${block.parent}, so the chain forks.`,
+      say`Both follow ${block.parent}, so the chain forks.`,
     ]),
-    plain: `${finds}. Like ${rival.id}, it follows ${block.parent}, so the chain forks.`,
+    plain: say`${finds}. Like ${rival.id}, it follows ${block.parent}, so the chain forks.`,
     assumes: [isUnspent, switches, publishes],
     title: `Fork at height ${block.height}`,
     weight: 'key',
@@ -196,22 +198,23 @@ function ofBlock({ who, detail: { block, how }, past }: AtStep<Mined>): Telling 
   };
 }
 
-function tellRace(who: ProcessId, lead: number): string {
+function tellRace(who: ProcessId, lead: number): Words {
   const place = lead === 0 ? 'level with' : `${count(Math.abs(lead), 'block')} ${lead > 0 ? 'ahead of' : 'behind'}`;
-  return `${who}’s secret chain is ${place} the public chain that ${who} knows.`;
+  return say`${who}’s secret chain is ${place} the public chain that ${who} knows.`;
 }
 
 function ofSecretBlock({ who, detail: { block, lead } }: AtStep<Mined>): Telling {
-  const finds = `${who} finds block ${block.id} in secret.`;
+  const finds = say`${who} finds block ${block.id} in secret.`;
   const title = `${who} hides ${block.id}`;
-  if (block.payments.length > 0) return { text: `${finds} It pays the same coin back to ${who}.`, title, plain: finds };
-  if (lead <= 0) return { text: `${finds} ${tellRace(who, lead)}`, title, plain: finds };
-  const text = `${finds} ${who} knows no chain as long, but publishes only after seeing the payment confirmed, to get the bike.`;
+  if (block.payments.length > 0)
+    return { text: say`${finds} It pays the same coin back to ${who}.`, title, plain: finds };
+  if (lead <= 0) return { text: say`${finds} ${tellRace(who, lead)}`, title, plain: finds };
+  const text = say`${finds} ${who} knows no chain as long, but publishes only after seeing the payment confirmed, to get the bike.`;
   return { text, title: `${who} is ahead`, plain: finds, assumes: [publishes], weight: 'key', rule: publishes };
 }
 
 /** A payment to the shop on the branch that it leaves. */
-function tellLeftPayment(old: string, tip: string, past: Trace): string | undefined {
+function tellLeftPayment(old: string, tip: string, past: Trace): Words | undefined {
   const blocks = new Map(stepsIn('mine', past).map(({ detail }) => [detail.block.id, detail.block]));
   const paymentsUpTo = (id: string) => {
     const found = new Map<ProcessId, string>();
@@ -222,15 +225,15 @@ function tellLeftPayment(old: string, tip: string, past: Trace): string | undefi
   const now = paymentsUpTo(tip);
   const [payer, left] = [...paymentsUpTo(old)].find(([one, block]) => now.get(one) !== block) ?? [];
   if (payer === undefined) return undefined;
-  return `${payer}’s payment in ${left} no longer counts${now.has(payer) ? `, but counts again from ${now.get(payer)}` : ''}.`;
+  return say`${payer}’s payment in ${left} no longer counts${now.has(payer) ? say`, but counts again from ${now.get(payer)}` : ''}.`;
 }
 
 function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past }: AtStep<Stored>): Telling {
-  const gets = `${who} gets block ${block}`;
+  const gets = say`${who} gets block ${block}`;
   const focus = ARRIVAL;
   if (secretLead !== undefined)
     return {
-      text: `${gets}. ${tellRace(who, secretLead)}`,
+      text: say`${gets}. ${tellRace(who, secretLead)}`,
       despite: [switches, publishes, givesUp],
       title: `${who} is ${secretLead === 0 ? 'level' : secretLead > 0 ? 'ahead' : `${count(-secretLead, 'block')} behind`}`,
       weight: secretLead === -1 ? 'detail' : 'turn',
@@ -240,8 +243,8 @@ function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past 
     const payment = who === SHOP ? tellLeftPayment(old, block, past) : undefined;
     return {
       ...KEY,
-      text: `<now>Block ${block}</now> is on a longer branch, so ${who} leaves ${old} and switches to ${block}. ${payment ?? '<settled>The longest chain wins</settled>.'}`,
-      plain: joined([`${who} leaves ${old} and switches to ${block}.`, payment]),
+      text: say`<now>Block ${block}</now> is on a longer branch, so ${who} leaves ${old} and switches to ${block}. ${payment ?? say`<settled>The longest chain wins</settled>.`}`,
+      plain: joined([say`${who} leaves ${old} and switches to ${block}.`, payment]),
       assumes: [switches],
       title: `${who} switches to ${block}`,
       rule: switches,
@@ -250,16 +253,16 @@ function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past 
   if (choice === 'stay') {
     const why =
       lead === 0
-        ? `Both branches are equally long, so ${who} stays on ${old}, which came first.`
-        : `Its branch is ${lead < 0 ? 'shorter, so' : 'longer, but'} ${who} stays on ${old}.`;
+        ? say`Both branches are equally long, so ${who} stays on ${old}, which came first.`
+        : say`Its branch is ${lead < 0 ? 'shorter, so' : 'longer, but'} ${who} stays on ${old}.`;
     const title = lead === 0 ? 'Two equal branches' : `${who} stays on ${old}`;
-    return { text: `${gets}. ${why}`, plain: `${gets}, and stays on ${old}.`, title, rule: switches, focus };
+    return { text: say`${gets}. ${why}`, plain: say`${gets}, and stays on ${old}.`, title, rule: switches, focus };
   }
   if (lead > 1)
     return {
-      text: `${who} gets ${lead} missing blocks, and catches up to ${block}.`,
+      text: say`${who} gets ${lead} missing blocks, and catches up to ${block}.`,
       title: `${who} catches up`,
       focus,
     };
-  return { text: `${gets} and adds it after ${old}.`, title: `${who} accepts ${block}`, weight: 'detail', focus };
+  return { text: say`${gets} and adds it after ${old}.`, title: `${who} accepts ${block}`, weight: 'detail', focus };
 }

@@ -1,4 +1,5 @@
 /** What the system is for: one growing chain, and payments that the shop can rely on. */
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -47,8 +48,8 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       wait: 'The wait for a bike',
       tell: ({ done, planned }) =>
         planned === 1
-          ? `${SHOP} has ${done === 1 ? '' : 'not '}delivered the bike.`
-          : `${SHOP} has delivered ${done} of ${planned} bikes.`,
+          ? say`${SHOP} has ${done === 1 ? '' : 'not '}delivered the bike.`
+          : say`${SHOP} has delivered ${done} of ${planned} bikes.`,
     },
     {
       id: 'agreement',
@@ -58,7 +59,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       tell: ({ waiting }) =>
         nodes.length === 0
           ? 'No node is running.'
-          : `The running nodes follow ${waiting > 0 ? 'different chains' : 'one chain'}.`,
+          : say`The running nodes follow ${waiting > 0 ? 'different chains' : 'one chain'}.`,
     },
     {
       id: 'mining',
@@ -83,7 +84,7 @@ function paymentJobs(miners: readonly Miner[], { trace }: RunSoFar): readonly Jo
       from: at,
       until: sale && Math.max(at, sale.at),
       status: sale ? 'done' : 'waiting',
-      reason: isKnown ? undefined : `No honest miner has ${process}’s payment.`,
+      reason: isKnown ? undefined : say`No honest miner has ${process}’s payment.`,
     };
   });
 }
@@ -132,30 +133,30 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const ahead = runningNodes(world).find(
     ({ best: { tip } }) => tip.height >= best.tip.height && !node.chains.get(tip.id),
   );
-  if (ahead !== undefined) return { text: `${who} lacks block ${ahead.best.tip.id}.`, needs: [ahead.id] };
+  if (ahead !== undefined) return { text: say`${who} lacks block ${ahead.best.tip.id}.`, needs: [ahead.id] };
   if (mining?.secret)
-    return { text: raceText(who, leadOf(mining)), plain: `${who} mines in secret.`, assumes: [publishes] };
+    return { text: raceText(who, leadOf(mining)), plain: say`${who} mines in secret.`, assumes: [publishes] };
   const rival = runningNodes(world).find(
     ({ best: { tip } }) => tip.height === best.tip.height && tip.id !== best.tip.id,
   );
   if (rival !== undefined)
     return {
-      text: `${who} stays on ${best.tip.id}, since the branch of ${rival.best.tip.id} is only as long.`,
-      plain: `${who} is on ${best.tip.id}, and ${rival.id} on ${rival.best.tip.id}.`,
+      text: say`${who} stays on ${best.tip.id}, since the branch of ${rival.best.tip.id} is only as long.`,
+      plain: say`${who} is on ${best.tip.id}, and ${rival.id} on ${rival.best.tip.id}.`,
       assumes: [switches],
     };
   if (mining !== undefined)
     return options.mining === 'manual' || mining.share === 0
-      ? { text: `${who} finds a block only when you say so.` }
-      : { text: `${who} searches for a block to follow ${best.tip.id}.` };
+      ? { text: say`${who} finds a block only when you say so.` }
+      : { text: say`${who} searches for a block to follow ${best.tip.id}.` };
   const payer = payments.find((one) => !selling?.served.includes(one.payer))?.payer;
-  if (payer === undefined) return { text: `${who} knows of no open payment.`, needs: peers };
+  if (payer === undefined) return { text: say`${who} knows of no open payment.`, needs: peers };
   if (spendOf(best, payer) && !hasPaid(best, payer))
-    return { text: `${payer} took the coin back before ${who} delivered.` };
+    return { text: say`${payer} took the coin back before ${who} delivered.` };
   const has = confirmationsOf(best, { payer, payee: SHOP });
   return {
-    text: `${payer}’s payment has ${has} of ${count(options.confirmations, 'confirmation')}.`,
-    plain: `${payer}’s payment has ${count(has, 'confirmation')}.`,
+    text: say`${payer}’s payment has ${has} of ${count(options.confirmations, 'confirmation')}.`,
+    plain: say`${payer}’s payment has ${count(has, 'confirmation')}.`,
     assumes: [delivers],
     needs: peers,
   };

@@ -1,5 +1,6 @@
 /** Holds a client’s corrections against true time, which only the lab knows. */
 
+import { say, type Words } from '#say';
 import { roundedLength } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -51,30 +52,30 @@ export function errorText(error: number): string {
 }
 
 /** Names a cause only if it alone explains nearly all of the error that the correction leaves. */
-export function causeOf({ id, process, agreeing: [server], after }: Judged, trace: Trace): string | undefined {
+export function causeOf({ id, process, agreeing: [server], after }: Judged, trace: Trace): Words | undefined {
   const before = trace.prefix(id);
   const request = lastSent('Request', before, ({ from, to }) => from === process && to === server);
   const [t1, t2, t3, t4] = request ? readExchange(before, request.send).timestamps : [];
   if (!t1 || !t2 || !t3 || !t4) return undefined;
   const explains = (error: number) => Math.abs(after - error) < Math.abs(after) / 5;
-  if (explains(t3.reading - t3.at)) return `The clock of ${server} was ${errorText(t3.reading - t3.at)}.`;
+  if (explains(t3.reading - t3.at)) return say`The clock of ${server} was ${errorText(t3.reading - t3.at)}.`;
   const out = t2.at - t1.at;
   const back = t4.at - t3.at;
   if (!explains((out - back) / 2)) return undefined;
   const slow = out > back ? t2 : t4;
   const lane = trace.lane(slow.event);
-  const times = `${roundedLength(out)} there, ${roundedLength(back)} back`;
+  const times = say`${roundedLength(out)} there, ${roundedLength(back)} back`;
   return eventsOfKind(trace, 'resume').some((one) => trace.lane(one) === lane && trace.at(one) === slow.at)
-    ? `The pause of ${trace.lanes[lane]} made the ${out > back ? 'request' : 'reply'} look slow: ${times}.`
-    : `NTP cannot see that one direction was slower: ${times}.`;
+    ? say`The pause of ${trace.lanes[lane]} made the ${out > back ? 'request' : 'reply'} look slow: ${times}.`
+    : say`NTP cannot see that one direction was slower: ${times}.`;
 }
 
 export function whyUndecided(
   { answered, of }: { readonly answered: number; readonly of: number },
   [first]: readonly ProcessId[],
-): string {
-  if (answered === 0) return `No reply came from ${of === 1 ? first : 'any server'} in time`;
-  if (of === 1) return 'The timestamps gave a negative delay';
-  if (2 * answered <= of) return `Only ${answered} of ${of} servers replied in time, which is not a majority`;
-  return `${answered} of ${of} servers replied, but <fault>no majority agreed</fault>`;
+): Words {
+  if (answered === 0) return say`No reply came from ${of === 1 ? first : 'any server'} in time`;
+  if (of === 1) return say`The timestamps gave a negative delay`;
+  if (2 * answered <= of) return say`Only ${answered} of ${of} servers replied in time, which is not a majority`;
+  return say`${answered} of ${of} servers replied, but <fault>no majority agreed</fault>`;
 }

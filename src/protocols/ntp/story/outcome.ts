@@ -1,5 +1,6 @@
 /** How far the worst client’s clock is off at the end, and why. */
 
+import { say, type Words } from '#say';
 import { joined, timeText } from '../../../core/base/words.ts';
 import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World } from '../../../core/sim/define.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
@@ -29,10 +30,10 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const worst = worstClient(world);
   if (worst === undefined) return undefined;
   const { id, error, status } = worst;
-  const safe = `At the end, the clock of ${id} is ${errorText(error)}.`;
+  const safe = say`At the end, the clock of ${id} is ${errorText(error)}.`;
   const title = error === 0 ? 'The clock is right' : `${amount(Math.abs(error))} off`;
   const assumes = [offsetOf, delayOf, isMajority];
-  const told = (result: OutcomeTelling['result'], ...more: (string | undefined)[]) => ({
+  const told = (result: OutcomeTelling['result'], ...more: (Words | undefined)[]) => ({
     result,
     title,
     safe,
@@ -47,8 +48,8 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const othersRun = world.processes.slice(serversIn(world).length).some((one) => one.status === 'up');
   if (isOff && status !== 'up') return told('allowed', othersRun ? tellObstacles(world, undefined, [id]) : '');
   if (last === undefined) return { ...told(status === 'up' ? 'open' : 'fine', 'It was never corrected.'), assumes: [] };
-  const bound = `the ±${amount(last.half)} that the network delay leaves uncertain`;
-  const standing = `That is ${Math.abs(error) > last.half ? 'more than' : 'within'} ${bound}.`;
+  const bound = say`the ±${amount(last.half)} that the network delay leaves uncertain`;
+  const standing = say`That is ${Math.abs(error) > last.half ? 'more than' : 'within'} ${bound}.`;
   const isAsLeft = Math.abs(error - last.after) <= Math.abs(error) / 5;
   if (isOff && isAsLeft) return told('allowed', causeOf(last, trace) ?? standing);
   const drifted = ((stateIn(ntpProcess, world, id)?.options.tolerance ?? 0) * (world.at - last.at)) / 1_000_000;
@@ -68,12 +69,12 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   if (spoiled !== undefined)
     return {
       ...told('allowed', tellSpoiled(spoiled), causeOf(spoiled, trace)),
-      plain: `${safe} ${tellSpoiled(spoiled)}`,
+      plain: say`${safe} ${tellSpoiled(spoiled)}`,
     };
   if (isUnexpected)
     return told(
       'open',
-      isSlewing(world, id) ? 'A correction is still under way.' : `Its last correction was at ${timeText(last.at)}.`,
+      isSlewing(world, id) ? 'A correction is still under way.' : say`Its last correction was at ${timeText(last.at)}.`,
     );
   // Slewing takes time, so only the end shows it.
   return {
@@ -82,6 +83,6 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   };
 }
 
-function tellSpoiled({ at, process, after, mode }: Judged): string {
-  return `At ${timeText(at)}, ${process} ${mode === 'step' ? 'set its clock to' : 'steered its clock toward'} ${errorText(after)}.`;
+function tellSpoiled({ at, process, after, mode }: Judged): Words {
+  return say`At ${timeText(at)}, ${process} ${mode === 'step' ? say`set its clock to` : say`steered its clock toward`} ${errorText(after)}.`;
 }

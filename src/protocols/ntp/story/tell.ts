@@ -1,5 +1,6 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
-import { inMs, joined, listOf, untagged } from '../../../core/base/words.ts';
+import { say, uncoloured, type Words } from '#say';
+import { inMs, joined, listOf } from '../../../core/base/words.ts';
 import { type AtArrival, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { comparesReplies, delayOf, isMajority, isSlewed, offsetOf } from '../algorithm/state.ts';
@@ -19,7 +20,7 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     poll: (at) => ({
       title: 'T1: request leaves',
-      text: `${at.who} asks for the time. T1 = ${clockText(at)} by its own clock.`,
+      text: say`${at.who} asks for the time. T1 = ${clockText(at)} by its own clock.`,
     }),
     undecided: ofUndecided,
     adjust: ofAdjustment,
@@ -29,7 +30,7 @@ export const tell = narration<typeof messages, typeof steps>({
       withOneServer(
         at,
         'T2: request arrives',
-        `The request of ${at.from} arrives at ${at.who}. T2 = ${clockText(at)} by the clock of ${at.who}.`,
+        say`The request of ${at.from} arrives at ${at.who}. T2 = ${clockText(at)} by the clock of ${at.who}.`,
       ),
     Reply: ofUnwanted,
   },
@@ -39,7 +40,7 @@ export const tell = narration<typeof messages, typeof steps>({
         ? withOneServer(
             at,
             'T3: reply leaves',
-            `${at.who} replies with T2 and T3 = ${clockText(at)}. Nobody can measure how long the reply takes.`,
+            say`${at.who} replies with T2 and T3 = ${clockText(at)}. Nobody can measure how long the reply takes.`,
           )
         : undefined,
   },
@@ -50,7 +51,7 @@ function clockText({ event }: Occasion): string {
 }
 
 /** With several servers it is their agreement that matters. */
-function withOneServer({ world }: Occasion, title: string, text: string): Telling | undefined {
+function withOneServer({ world }: Occasion, title: string, text: Words): Telling | undefined {
   return serversIn(world()).length > 1 ? undefined : { title, text };
 }
 
@@ -64,9 +65,9 @@ function ofUndecided({
   const cause = detail.answered === 0 ? 'No reply' : detail.of === 1 ? 'A useless reply' : lack;
   return {
     title: decided(isMajority)?.departs ? 'No correction' : cause,
-    text: `${whyUndecided(detail, serversIn(world()))}, so ${who} ${isSlewing(world(), who) ? 'makes no new correction' : 'leaves its clock alone'}.`,
+    text: say`${whyUndecided(detail, serversIn(world()))}, so ${who} ${isSlewing(world(), who) ? say`makes no new correction` : say`leaves its clock alone`}.`,
     assumes: [offsetOf, delayOf],
-    plain: `${who} has ${detail.answered} of ${detail.of} replies, and makes no correction.`,
+    plain: say`${who} has ${detail.answered} of ${detail.of} replies, and makes no correction.`,
     weight: 'key',
     rule: detail.of > 1 ? isMajority : undefined,
   };
@@ -77,7 +78,7 @@ function ofUnwanted({ who, from, payload, past }: AtArrival<{ readonly round: nu
   const poll = last('poll');
   const isOver =
     poll?.detail.round !== payload.round || [last('adjust'), last('undecided')].some((end) => end && end.id > poll.id);
-  const text = `${who} ignores a reply from ${from}, because its round is over.`;
+  const text = say`${who} ignores a reply from ${from}, because its round is over.`;
   return isOver ? { text, title: 'A reply is ignored' } : undefined;
 }
 
@@ -103,11 +104,12 @@ function ofSpoiling(correction: Judged, { who, past, decided, departed }: Occasi
   const { before, after, mode, agreeing } = correction;
   const fault = errorText(after);
   const oneWay =
-    departed(offsetOf, who) && `${who} takes T2 − T1 as its offset, but that includes the delay of the request.`;
+    departed(offsetOf, who) && say`${who} takes T2 − T1 as its offset, but that includes the delay of the request.`;
   const first =
-    decided(comparesReplies)?.departs && `${who} trusts the first reply, from ${agreeing[0]}, and ignores any others.`;
-  const change = `${who} ${mode === 'step' ? 'sets it to' : 'steers it toward'} <fault>${fault}</fault>`;
-  const plain = `The clock of ${who} was ${errorText(before)}, and ${change}.`;
+    decided(comparesReplies)?.departs &&
+    say`${who} trusts the first reply, from ${agreeing[0]}, and ignores any others.`;
+  const change = say`${who} ${mode === 'step' ? 'sets it to' : 'steers it toward'} <fault>${fault}</fault>`;
+  const plain = say`The clock of ${who} was ${errorText(before)}, and ${change}.`;
   return {
     text: joined([first || causeOf(correction, past) || oneWay, plain]),
     assumes: [delayOf],
@@ -123,34 +125,34 @@ function ofCorrection(
   servers: number,
   trustsFirst: boolean,
 ): Telling {
-  const outvoted = left.length === 0 ? undefined : `A majority disagrees with ${listOf(left)}`;
-  const truth = Math.abs(after) > NOTICEABLE && `It is really ${errorText(before)}.`;
+  const outvoted = left.length === 0 ? undefined : say`A majority disagrees with ${listOf(left)}`;
+  const truth = Math.abs(after) > NOTICEABLE && say`It is really ${errorText(before)}.`;
   const agreement = trustsFirst
-    ? `The first reply came from ${agreeing[0]}.`
+    ? say`The first reply came from ${agreeing[0]}.`
     : agreeing.length < servers
-      ? `${agreeing.length} of ${servers} servers replied, and they agree.`
+      ? say`${agreeing.length} of ${servers} servers replied, and they agree.`
       : 'The servers agree.';
   const lead = outvoted
-    ? `<fault>${outvoted}</fault>, so ${process} follows ${listOf(agreeing.toSorted())}.`
+    ? say`<fault>${outvoted}</fault>, so ${process} follows ${listOf(agreeing.toSorted())}.`
     : servers > 1
       ? agreement
       : !truth && 'Each host stamps both messages by its own clock.';
-  const stays = joined([`${process} computes an offset of 0: its clock stays as it is.`, truth]);
+  const stays = joined([say`${process} computes an offset of 0: its clock stays as it is.`, truth]);
   const assumes = [offsetOf, delayOf];
-  if (by === 0) return { text: joined([lead && untagged(lead), stays]), assumes, plain: stays };
+  if (by === 0) return { text: joined([lead && uncoloured(lead), stays]), assumes, plain: stays };
   const offset = errorText(-by);
   const how =
     mode === 'step'
-      ? `sets the clock ${by > 0 ? 'forward' : 'back'}`
-      : `runs the clock ${by > 0 ? 'faster' : 'slower'} for a while`;
+      ? say`sets the clock ${by > 0 ? 'forward' : 'back'}`
+      : say`runs the clock ${by > 0 ? 'faster' : 'slower'} for a while`;
   return {
     text: joined([
       lead,
-      `${outvoted ? 'It' : process} estimates that its clock is <settled>${offset}</settled>.`,
+      say`${outvoted ? 'It' : process} estimates that its clock is <settled>${offset}</settled>.`,
       truth,
-      `${truth ? process : 'It'} ${how}.`,
+      say`${truth ? process : 'It'} ${how}.`,
     ]),
     assumes,
-    plain: joined([`${process} estimates that its clock is ${offset}, and ${how}.`, truth]),
+    plain: joined([say`${process} estimates that its clock is ${offset}, and ${how}.`, truth]),
   };
 }

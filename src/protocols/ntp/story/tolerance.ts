@@ -1,4 +1,5 @@
 /** A majority of servers corrects a client’s clock. */
+import { say, type Words } from '#say';
 import {
   type EventId,
   type Fault,
@@ -27,33 +28,33 @@ export const tolerance: Tolerance = {
     if (fault.kind === 'trigger' && fault.timer === 'slewEnd')
       return (
         stepsIn('adjust', run.trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
-        `${fault.process} stops one correction early, but measures its remaining error in the next round.`
+        say`${fault.process} stops one correction early, but measures its remaining error in the next round.`
       );
     return tellLostReply(fault, run);
   },
   ofClock: ({ process, at }, { trace }) => {
     if (stepsIn('adjust', trace, { since: at }).some(({ detail }) => detail.left.includes(process)))
-      return `A majority of the servers agrees on another time, so ${process} is outvoted.`;
+      return say`A majority of the servers agrees on another time, so ${process} is outvoted.`;
     const next = stepsIn('adjust', trace, { process }).find((step) => step.at > at);
-    return next && `${process} keeps asking for the time, and corrects its clock by the replies.`;
+    return next && say`${process} keeps asking for the time, and corrects its clock by the replies.`;
   },
 };
 
 /** What a client does in a round in which the fault has cost it a reply. */
-function tellLostReply(fault: Fault, run: FaultedRun): string | false {
+function tellLostReply(fault: Fault, run: FaultedRun): Words | false {
   const { scenario, trace } = run;
   const corrections = stepsIn('adjust', trace, { since: fault.at });
   const failed = stepsIn('undecided', trace, { since: fault.at }).find((end) => lacksReply(end, fault, run));
   if (failed !== undefined)
     return (
       corrections.some(({ id, process }) => process === failed.process && id > failed.id) &&
-      `${failed.process} asks again in every round, so a round without enough replies only postpones its correction.`
+      say`${failed.process} asks again in every round, so a round without enough replies only postpones its correction.`
     );
   const partial = corrections.find((end) => lacksReply(end, fault, run));
   return (
     partial !== undefined &&
     !scenario.flaws.includes('trust-first-server') &&
-    `${partial.process} waits for the missing reply until its timeout, and then follows the majority that has replied.`
+    say`${partial.process} waits for the missing reply until its timeout, and then follows the majority that has replied.`
   );
 }
 

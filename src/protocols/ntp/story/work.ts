@@ -1,6 +1,7 @@
 /** NTP is there to correct the clients’ clocks, again and again. */
 
-import { count, listOf, untagged } from '../../../core/base/words.ts';
+import { say, uncoloured } from '#say';
+import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
   type EndedRun,
@@ -29,9 +30,9 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     jobs: clients.flatMap((id) => retriedJobs(world, trace, id, trace.steps('poll'), trace.steps('adjust'))),
     wait: 'The longest wait for a correction',
     tell({ waiting, done }) {
-      if (waiting === 0) return `${count(done, 'round')} ended with a correction.`;
-      const who = clients.length === 1 ? clients[0] : `${waiting} of ${clients.length} clients`;
-      return `${who} still ${waiting === 1 ? 'waits' : 'wait'} for ${done > 0 && clients.length === 1 ? 'its next' : 'a'} correction.`;
+      if (waiting === 0) return say`${count(done, 'round')} ended with a correction.`;
+      const who = clients.length === 1 ? clients[0] : say`${waiting} of ${clients.length} clients`;
+      return say`${who} still ${waiting === 1 ? 'waits' : 'wait'} for ${done > 0 && clients.length === 1 ? 'its next' : 'a'} correction.`;
     },
   };
   return [corrections, runningWork(world, clients, 'No client asks for the time any more.')];
@@ -62,14 +63,14 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const [adjusted] = stepsIn('adjust', trace, { process, latest: 1 });
   if (failed !== undefined && failed.id > (adjusted?.id ?? -1))
     return {
-      text: `${untagged(whyUndecided(failed.detail, servers))}.`,
+      text: say`${uncoloured(whyUndecided(failed.detail, servers))}.`,
       assumes: [offsetOf, delayOf, isMajority],
-      plain: `The last round of ${process} ended without a correction.`,
+      plain: say`The last round of ${process} ended without a correction.`,
       needs: servers,
     };
   if (world.processes.find(({ id }) => id === process)?.snapshot.value !== 'waiting') return undefined;
   const needs = servers.filter(
     (id) => !stateIn(ntpProcess, world, process)?.exchanges.some(({ server }) => server === id),
   );
-  return { text: `${process} waits for a reply from ${listOf(needs)}.`, needs };
+  return { text: say`${process} waits for a reply from ${listOf(needs)}.`, needs };
 }

@@ -1,5 +1,6 @@
 /** How a run ends for the clients. */
 
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   type OutcomeTelling,
@@ -26,41 +27,41 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (seq !== undefined)
     return {
       result: 'allowed',
-      text: `Loyal replicas executed different requests as number ${seq}. They no longer share one order.`,
+      text: say`Loyal replicas executed different requests as number ${seq}. They no longer share one order.`,
       risk,
     };
   const { operations } = trace;
   const fooled = operations.find(({ result }) => result === FAKE);
-  if (fooled) return { result: 'allowed', text: `${fooled.client} accepted a result that a liar made up.`, risk };
+  if (fooled) return { result: 'allowed', text: say`${fooled.client} accepted a result that a liar made up.`, risk };
   if (operations.length === 0) return { result: 'open', text: 'No client has sent a request.' };
   const done = upToDate(world, run);
   const isAnswered = operations.every(({ status }) => status === 'ok');
   if (isAnswered && done === 0 && hasWipe(scenario.faults))
     return { result: 'allowed', text: 'A disk was lost, and no loyal replica has every answered request any more.' };
-  const replicas = `${done} of ${count(loyal.length, liars.length > 0 ? 'loyal replica' : 'replica')}`;
+  const replicas = say`${done} of ${count(loyal.length, liars.length > 0 ? 'loyal replica' : 'replica')}`;
   return {
     result: 'fine',
     risk,
     safe: 'No two loyal replicas disagree.',
     text: hasWipe(scenario.faults)
-      ? `Every request is answered, and ${replicas} ${done === 1 ? 'is' : 'are'} up to date.`
+      ? say`Every request is answered, and ${replicas} ${done === 1 ? 'is' : 'are'} up to date.`
       : operations.length === 1
-        ? `The request is answered, and ${replicas} executed it.`
-        : `Every request is answered, and ${replicas} executed them all in the same order.`,
+        ? say`The request is answered, and ${replicas} executed it.`
+        : say`Every request is answered, and ${replicas} executed them all in the same order.`,
   };
 }
 
-function tellLimit(replicas: number): string {
+function tellLimit(replicas: number): Words {
   const most = toleratedLiars(replicas);
-  return `PBFT tolerates ${most === 0 ? 'none' : `only ${most}`} of ${replicas}`;
+  return say`PBFT tolerates ${most === 0 ? 'none' : say`only ${most}`} of ${replicas}`;
 }
 
 /** A clause on too many liars; undefined if PBFT tolerates them. */
-export function tellExcess(world: World, scenario: Scenario): string | undefined {
+export function tellExcess(world: World, scenario: Scenario): Words | undefined {
   const liars = liarsAt(scenario, world.at);
   const { length } = scenario.processes.filter((id) => liars.includes(id));
   if (length <= toleratedLiars(scenario.processes.length)) return undefined;
-  return `${length === 1 ? 'One replica lies' : `${length} replicas lie`}, but ${tellLimit(scenario.processes.length)}`;
+  return say`${length === 1 ? 'One replica lies' : say`${length} replicas lie`}, but ${tellLimit(scenario.processes.length)}`;
 }
 
 /** A replica that has lost its votes with its disk can contradict itself, like a liar. */
@@ -69,14 +70,14 @@ function riskIn(world: World, { scenario, trace }: RunSoFar): Risk | undefined {
   const liars = new Set(liarsAt(scenario, world.at).filter((id) => processes.includes(id)));
   const most = toleratedLiars(processes.length);
   const excess = tellExcess(world, scenario);
-  if (excess) return { text: `${excess}, so clients can get wrong results.`, damage: fooledClient.id };
+  if (excess) return { text: say`${excess}, so clients can get wrong results.`, damage: fooledClient.id };
   const forgetful = stepsIn('accept', trace).filter(({ process, at }) =>
     faults.some((fault) => fault.kind === 'wipe' && fault.process === process && at < fault.at && fault.at <= world.at),
   );
   const { size } = new Set([...liars, ...forgetful.map(({ process }) => process)]);
   if (size <= most) return undefined;
   return {
-    text: `A replica that loses its disk counts as faulty. That makes ${size}, but ${tellLimit(processes.length)}, so replicas can disagree.`,
+    text: say`A replica that loses its disk counts as faulty. That makes ${size}, but ${tellLimit(processes.length)}, so replicas can disagree.`,
   };
 }
 

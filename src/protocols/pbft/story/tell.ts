@@ -1,5 +1,6 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
 
+import { say } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -50,13 +51,13 @@ export const tell = narration<typeof messages, typeof steps>({
     'view-change': ofCall,
     'new-view': ofNewView,
     reject: ({ who, detail }) => ({
-      text: `${who} rejects view ${detail.view}: the new primary has left out a prepared request.`,
+      text: say`${who} rejects view ${detail.view}: the new primary has left out a prepared request.`,
       title: 'New view rejected',
       weight: 'key',
       focus: { chain: 1 },
     }),
     stable: ({ who, detail }) => ({
-      text: `${who} learns that a quorum has executed everything up to number ${detail.seq}: a stable checkpoint.`,
+      text: say`${who} learns that a quorum has executed everything up to number ${detail.seq}: a stable checkpoint.`,
       title: 'Stable checkpoint',
       focus: { chain: 0, counted: { type: 'Checkpoint' } },
     }),
@@ -76,10 +77,10 @@ function isFollowed(at: Occasion, view: number, steps: readonly FoundStep<unknow
 }
 
 function ofProposal({ who, past, detail: { view, seq, command } }: AtStep<Proposal>): Telling {
-  const now = `gives ${commandText(command)} the number ${seq}`;
+  const now = say`gives ${commandText(command)} the number ${seq}`;
   const text = lastStep('new-view', past, ({ detail }) => detail.view > view)
-    ? `${who} still acts as the primary of the old view ${view}, and <now>${now}</now>.`
-    : `${who}, the primary, <now>${now}</now>. Replicas execute requests in the order of their numbers.`;
+    ? say`${who} still acts as the primary of the old view ${view}, and <now>${now}</now>.`
+    : say`${who}, the primary, <now>${now}</now>. Replicas execute requests in the order of their numbers.`;
   return { text, title: 'Primary orders', despite: COUNTS, focus: { chain: 1, key: 'PrePrepare' } };
 }
 
@@ -93,7 +94,7 @@ function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
     const { proposal } = slotOf(other, seq);
     if (proposal?.view === view && !isPrimary(other) && !isSameCommand(proposal.command, command))
       return {
-        text: `<fault>The primary ${deed}</fault>: it tells ${other.self.id} that number ${seq} is ${commandText(proposal.command)}, and ${who} that it is ${commandText(command)}.`,
+        text: say`<fault>The primary ${deed}</fault>: it tells ${other.self.id} that number ${seq} is ${commandText(proposal.command)}, and ${who} that it is ${commandText(command)}.`,
         title: `Primary ${deed}`,
         despite: COUNTS,
         weight: 'harm',
@@ -102,7 +103,7 @@ function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
   }
   if (isLiar(who, at)) return undefined;
   return {
-    text: `${who} hears that ${commandText(command)} is number ${seq}. The primary might lie, so it <now>tells the others what it heard</now>.`,
+    text: say`${who} hears that ${commandText(command)} is number ${seq}. The primary might lie, so it <now>tells the others what it heard</now>.`,
     title: 'Backups compare',
     despite: COUNTS,
     weight: isFollowed(at, view, stepsIn('accept', past, RECENT)) ? 'turn' : 'detail',
@@ -116,9 +117,9 @@ function ofPrepared(at: AtStep<Proposal>): Telling {
   const slot = state && slotOf(state, proposal.seq);
   const isAlone = slot?.committed === null && slot.commits.every((vote) => vote.replica === who);
   const { departs, facts } = decided(isPrepared) ?? {};
-  const now = `${who} has at least ${count((departs ? facts?.prepares : facts?.quorum) ?? 1, 'vote')}`;
+  const now = say`${who} has at least ${count((departs ? facts?.prepares : facts?.quorum) ?? 1, 'vote')}`;
   return {
-    text: `<now>${now}</now> for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared${isAlone ? ', but does not know who else is' : ''}.`,
+    text: say`<now>${now}</now> for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared${isAlone ? say`, but does not know who else is` : ''}.`,
     title: 'First vote',
     despite: COUNTS,
     weight: isFollowed(at, proposal.view, stepsIn('prepared', past, RECENT)) ? 'turn' : 'detail',
@@ -129,7 +130,7 @@ function ofPrepared(at: AtStep<Proposal>): Telling {
 function ofCatchUp({ who, event, detail: { seq, command }, past }: AtStep<Entry>): Telling | undefined {
   if (!payloadAt('State', past, past.cause(event.id))) return undefined;
   return {
-    text: `A checkpoint shows ${who} that it is behind. It fetches the requests that it missed, and <settled>executes</settled> ${commandText(command)} as number ${seq}.`,
+    text: say`A checkpoint shows ${who} that it is behind. It fetches the requests that it missed, and <settled>executes</settled> ${commandText(command)} as number ${seq}.`,
     title: `${who} catches up`,
     weight: 'key',
     focus: { chain: 2, effects: false },
@@ -148,19 +149,19 @@ function ofExecution(at: AtStep<Entry>): Telling {
   const where = (vote: Proposal) => isSameProposal(vote, { ...detail, view });
   const followed = view === 0 && detail.seq === 1 ? 'key' : 'turn';
   const weight = isFollowed(at, view, loyalExecutions(at, detail.seq)) ? followed : 'detail';
-  const executes = `<settled>executes</settled> ${commandText(detail.command)}`;
+  const executes = say`<settled>executes</settled> ${commandText(detail.command)}`;
   const commits = decided(isCommitted);
   if (commits === undefined)
     return {
-      text: `${who} is prepared and ${executes} at once, without asking who else is prepared.`,
+      text: say`${who} is prepared and ${executes} at once, without asking who else is prepared.`,
       title: 'No second vote',
       weight,
       focus: { ...QUIET, counted: { type: 'Prepare', where } },
     };
   const { quorum, f } = commits.facts;
-  const liars = f === 1 ? 'one replica lies' : `${f} replicas lie`;
-  const reason = `In PBFT, ${quorum} of ${scenario.processes.length} votes are enough even if ${liars}.`;
-  const plain = `<now>${who} has at least ${count(commits.departs ? commits.facts.commits : quorum, 'commit vote')}</now>, and ${executes}.`;
+  const liars = f === 1 ? 'one replica lies' : say`${f} replicas lie`;
+  const reason = say`In PBFT, ${quorum} of ${scenario.processes.length} votes are enough even if ${liars}.`;
+  const plain = say`<now>${who} has at least ${count(commits.departs ? commits.facts.commits : quorum, 'commit vote')}</now>, and ${executes}.`;
   return {
     text: joined([plain, f > 0 && !decided(quorumSize)?.departs && reason]),
     assumes: [isPrepared, isCommitted, hasEnoughCalls],
@@ -182,15 +183,14 @@ function ofDisagreement(at: AtStep<Entry>): Telling | undefined {
   const isSequel = loyalExecutions(at, seq - 1).some((one) => one.process === who && one.at === event.at);
   const theirs = commandText(rival.detail.command);
   const quorum = decided(quorumSize);
-  const fault = 'Two loyal replicas disagree';
   const notes = [
     { event: event.id, words: `#${seq} is ${commandText(command)}`, tone: 'fault' },
     { event: rival.id, words: `#${seq} is ${theirs}`, tone: 'fault' },
   ] as const;
   return {
     text: joined([
-      `<fault>${fault}</fault>: ${who} executes ${commandText(command)} as number ${seq}, but ${rival.process} executed ${theirs}.`,
-      quorum?.departs && `Each needed only ${quorum.result} of ${scenario.processes.length} votes.`,
+      say`<fault>Two loyal replicas disagree</fault>: ${who} executes ${commandText(command)} as number ${seq}, but ${rival.process} executed ${theirs}.`,
+      quorum?.departs && say`Each needed only ${quorum.result} of ${scenario.processes.length} votes.`,
       decided(votesAgain)?.departs && 'Neither waited for commit votes.',
     ]),
     title: 'Replicas disagree',
@@ -206,7 +206,7 @@ function ofCall(at: AtStep<{ view: number; reason: 'timeout' | 'others' }>): Tel
   if (isLiar(who, at)) return undefined;
   const why = detail.reason === 'timeout' ? 'times out' : 'joins the others';
   return {
-    text: `${who} ${why} and <now>asks for view ${detail.view}</now>, in which ${primaryOf(scenario.processes, detail.view)} is the primary.`,
+    text: say`${who} ${why} and <now>asks for view ${detail.view}</now>, in which ${primaryOf(scenario.processes, detail.view)} is the primary.`,
     title: `Call for view ${detail.view}`,
     despite: COUNTS,
     rule: at.decided(joinsOthers)?.result ? joinsOthers : undefined,
@@ -218,17 +218,17 @@ function ofNewView({ who, event, detail, past, decided }: AtStep<{ view: number;
   const { view, kept } = detail;
   const later = lastStep('new-view', past, (one) => one.detail.view > view);
   if (later !== undefined) {
-    const text = `${who} starts view ${view} and believes that it is the primary. But ${later.process} has already started view ${later.detail.view}.`;
+    const text = say`${who} starts view ${view} and believes that it is the primary. But ${later.process} has already started view ${later.detail.view}.`;
     return { text, title: 'An outdated view', despite: COUNTS, focus: QUIET };
   }
-  const since = past.steps('stable').length > 0 ? ' after their last checkpoint' : '';
+  const since = past.steps('stable').length > 0 ? say` after their last checkpoint` : '';
   const calls = decided(hasEnoughCalls)?.facts.calls;
   const report =
     kept === 0
-      ? `None reports a prepared request${since}`
-      : `They report ${count(kept, 'prepared request')}${since}, which it must keep in place`;
+      ? say`None reports a prepared request${since}`
+      : say`They report ${count(kept, 'prepared request')}${since}, which it must keep in place`;
   return {
-    text: `<now>${calls === 1 ? 'One replica asks' : `${calls} replicas ask`} for a view change</now>, so ${who} is the new primary. ${report}.`,
+    text: say`<now>${calls === 1 ? 'One replica asks' : say`${calls} replicas ask`} for a view change</now>, so ${who} is the new primary. ${report}.`,
     title: `${who} takes over`,
     despite: COUNTS,
     weight: 'key',
@@ -247,7 +247,7 @@ function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): 
   const replies = decided(hasEnoughReplies)?.facts.replies;
   if (reply === undefined || replies === undefined) return undefined;
   const { request, result } = reply;
-  const now = replies === 1 ? 'takes the first reply' : `has at least ${replies} equal replies`;
+  const now = replies === 1 ? say`takes the first reply` : say`has at least ${replies} equal replies`;
   const lie = lastReceived(
     'Reply',
     past,
@@ -257,7 +257,7 @@ function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): 
   const notes = lie && [{ event: lie.send, words: 'fake reply', tone: 'fault' } as const];
   if (result === FAKE)
     return {
-      text: `${who} ${now}, and believes a result that <fault>a liar made up</fault>.`,
+      text: say`${who} ${now}, and believes a result that <fault>a liar made up</fault>.`,
       title: 'Client is fooled',
       despite: COUNTS,
       weight: 'harm',
@@ -266,12 +266,12 @@ function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): 
     };
   return {
     text: joined([
-      lie && `${lie.from} sent <fault>a fake reply</fault>.`,
-      `${who} <settled>${now}</settled>, and accepts ${result ?? 'the result'}.`,
+      lie && say`${lie.from} sent <fault>a fake reply</fault>.`,
+      say`${who} <settled>${now}</settled>, and accepts ${result ?? 'the result'}.`,
       replies > 1 && 'One liar alone cannot fool it.',
     ]),
     assumes: [quorumSize, isPrepared, isCommitted, hasEnoughCalls],
-    plain: `${who} ${now}, and accepts ${result ?? 'the result'}.`,
+    plain: say`${who} ${now}, and accepts ${result ?? 'the result'}.`,
     title: result === null ? 'Client accepts' : 'Client reads',
     weight: liarsAt(scenario, event.at).length > 0 && result !== null ? 'key' : 'turn',
     focus: { ...QUIET, notes, counted, settled: counted },

@@ -1,4 +1,5 @@
 /** Each phase needs a quorum of replicas. */
+import { say, type Words } from '#say';
 import { count, timeText } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -25,7 +26,7 @@ export const tolerance: Tolerance = {
       at,
       process,
       without: processes.filter((_, place) => place === (view - 1) % processes.length),
-      text: `A quorum replaces the silent primary: ${process} starts view ${view} at ${timeText(at)}.`,
+      text: say`A quorum replaces the silent primary: ${process} starts view ${view} at ${timeText(at)}.`,
     })),
   ofFault(fault, run) {
     const text = whyHarmless(fault, run, run.hit);
@@ -40,7 +41,7 @@ function whyHarmless(
   fault: Fault,
   { scenario, trace }: RunSoFar,
   [send, second]: readonly EventId[],
-): string | undefined {
+): Words | undefined {
   const { processes, faults, flaws, duration } = scenario;
   const most = toleratedLiars(processes.length);
   const isAnswered = trace.operations.length > 0 && trace.operations.every(({ status }) => status === 'ok');
@@ -49,7 +50,7 @@ function whyHarmless(
     const faulty = new Set([...liarsAt(scenario, duration), ...failed].filter((id) => processes.includes(id)));
     const hasCut = faults.some(({ kind }) => kind === 'cut' || kind === 'partition');
     if (!isAnswered || flaws.length > 0 || hasCut || !faulty.has(fault.process) || faulty.size > most) return undefined;
-    return `Among ${processes.length} replicas PBFT tolerates ${count(most, 'faulty one')}: the others are a quorum without ${fault.process}.`;
+    return say`Among ${processes.length} replicas PBFT tolerates ${count(most, 'faulty one')}: the others are a quorum without ${fault.process}.`;
   }
   if (send === undefined || second !== undefined) return undefined;
   const type = trace.word(send);
@@ -62,5 +63,5 @@ function whyHarmless(
       : undefined;
   }
   const isSpare = fault.kind === 'drop' && isAnswered && type === 'Reply';
-  return isSpare ? `The client needs only ${most + 1} equal replies, not one from every replica.` : undefined;
+  return isSpare ? say`The client needs only ${most + 1} equal replies, not one from every replica.` : undefined;
 }

@@ -1,5 +1,6 @@
 /** What the replicas are for, and what they and their clients wait for. */
 
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -37,7 +38,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       running.some((id) => reach(id).length >= quorum),
     ),
     tell: ({ waiting }) =>
-      waiting > 0 ? `No quorum of ${count(quorum, 'replica')} is in touch.` : 'The replicas had a quorum.',
+      waiting > 0 ? say`No quorum of ${count(quorum, 'replica')} is in touch.` : 'The replicas had a quorum.',
     wait: 'The longest time without a quorum',
   };
   return [...operationWork(run), service];
@@ -65,7 +66,7 @@ export function measures(world: World, run: RunSoFar): readonly RunResult[] {
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   const wait = waitOf(process, world, run);
   const excess = tellExcess(world, run.scenario);
-  return wait && excess ? { ...wait, text: `${excess}. ${wait.text}` } : wait;
+  return wait && excess ? { ...wait, text: say`${excess}. ${wait.text}` } : wait;
 }
 
 function waitOf(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
@@ -83,10 +84,10 @@ function waitOf(process: ProcessId, world: World, { scenario, trace }: RunSoFar)
   const asked = client?.tries === 1 ? lastSent('Request', trace, ({ from }) => from === process)?.to : undefined;
   if (holder === undefined && asked !== undefined && !reached.includes(asked))
     return {
-      text: `${process} has asked only ${asked} so far. It asks all replicas only after a timeout.`,
+      text: say`${process} has asked only ${asked} so far. It asks all replicas only after a timeout.`,
       needs: [asked],
     };
-  return wait ?? { text: `${process} waits for enough equal replies.`, needs: scenario.processes };
+  return wait ?? { text: say`${process} waits for enough equal replies.`, needs: scenario.processes };
 }
 
 function replicaWait(state: Replica): Wait | undefined {
@@ -94,28 +95,28 @@ function replicaWait(state: Replica): Wait | undefined {
   const { id, processes } = self;
   const { view, executed, checkpoint } = state;
   const primary = primaryOf(processes, view);
-  const wait = (text: string, needs = processes): Wait => ({ text: `${id} ${text}.`, needs, via: id });
-  const has = (votes: number, what: string, isEnough: (count: number) => boolean) => {
+  const wait = (text: Words, needs = processes): Wait => ({ text: say`${id} ${text}.`, needs, via: id });
+  const has = (votes: number, what: Words, isEnough: (count: number) => boolean) => {
     const needed = fewest(processes.length, isEnough);
     return votes < needed && needed <= processes.length
-      ? wait(`has ${votes} of the ${needed} ${what} needs`)
+      ? wait(say`has ${votes} of the ${needed} ${what} needs`)
       : undefined;
   };
   if (state.isChanging) {
     const calls = state.viewChanges.filter((one) => one.view === view).length;
     return (
-      has(calls, `calls that view ${view}`, (calls) => hasEnoughCalls(self, { calls })) ??
-      wait(`waits for ${primary} to start view ${view}`, [primary])
+      has(calls, say`calls that view ${view}`, (calls) => hasEnoughCalls(self, { calls })) ??
+      wait(say`waits for ${primary} to start view ${view}`, [primary])
     );
   }
-  if (executed < checkpoint) return wait(`waits for the requests up to checkpoint ${checkpoint}`);
+  if (executed < checkpoint) return wait(say`waits for the requests up to checkpoint ${checkpoint}`);
   const { proposal, prepared, prepares, commits } = slotOf(state, executed + 1);
   if (proposal?.view !== view)
     return state.pending.length === 0 || isPrimary(state)
       ? undefined
-      : wait(`waits to hear from ${primary}, the primary, which request is number ${executed + 1}`);
-  const votes = `votes that ${commandText(proposal.command)}`;
+      : wait(say`waits to hear from ${primary}, the primary, which request is number ${executed + 1}`);
+  const votes = say`votes that ${commandText(proposal.command)}`;
   return prepared?.view === view
-    ? has(votesFor(proposal, commits), `commit ${votes}`, (commits) => isCommitted(self, { commits }))
-    : has(1 + votesFor(proposal, prepares), `prepare ${votes}`, (prepares) => isPrepared(self, { prepares }));
+    ? has(votesFor(proposal, commits), say`commit ${votes}`, (commits) => isCommitted(self, { commits }))
+    : has(1 + votesFor(proposal, prepares), say`prepare ${votes}`, (prepares) => isPrepared(self, { prepares }));
 }

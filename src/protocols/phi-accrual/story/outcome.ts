@@ -1,3 +1,4 @@
+import { say, type Words } from '#say';
 import { count, inMs, listOf } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { falseSuspicions, longestDetection, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
@@ -10,25 +11,33 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const opinions = opinionsOf(run);
   const unnoticed = unnoticedOutcome(opinions);
   const isNoticed = down.length > 0 && down.length < world.processes.length && unnoticed === undefined;
-  const crashes = down.length === 1 ? `The crash of ${down[0]} is` : `The crashes of ${listOf(down)} are`;
-  const noticed = (unnoticed ? undefined : tellDetection(opinions)) ?? (isNoticed ? `${crashes} noticed. ` : '');
+  const crashes = down.length === 1 ? say`The crash of ${down[0]} is` : say`The crashes of ${listOf(down)} are`;
+  const noticed = (unnoticed ? undefined : tellDetection(opinions)) ?? (isNoticed ? say`${crashes} noticed. ` : '');
   const safe = 'There was no false suspicion.';
-  if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
-  const plain = `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}.`;
+  if (wrong === 0)
+    return (
+      unnoticed ?? {
+        result: 'fine',
+        title: 'No false suspicion',
+        text: say`${noticed}There was no false suspicion.`,
+        safe,
+      }
+    );
+  const plain = say`${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}.`;
   return {
     result: 'allowed',
     title: count(wrong, 'false suspicion'),
-    text: `${plain} A threshold allows that: a long silence looks like a crash.`,
+    text: say`${plain} A threshold allows that: a long silence looks like a crash.`,
     assumes: [suspects, windowSize, ignoresSilence],
     plain,
   };
 }
 
-function tellDetection(opinions: ReturnType<typeof opinionsOf>): string | undefined {
+function tellDetection(opinions: ReturnType<typeof opinionsOf>): Words | undefined {
   const delay = longestDetection(opinions);
   const [first, second] = opinions.filter(({ state }) => state === 'late');
   if (delay === undefined || first === undefined) return undefined;
   return second === undefined
-    ? `${first.observer} noticed the crash of ${first.subject} after ${inMs(delay, 0)}. `
-    : `Noticing a crash took up to ${inMs(delay, 0)}. `;
+    ? say`${first.observer} noticed the crash of ${first.subject} after ${inMs(delay, 0)}. `
+    : say`Noticing a crash took up to ${inMs(delay, 0)}. `;
 }

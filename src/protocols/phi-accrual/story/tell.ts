@@ -1,5 +1,6 @@
 /** Tells how long the silence is, how long it usually is, and what φ makes of it. */
 
+import { say } from '#say';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { inMs } from '../../../core/base/words.ts';
 import {
@@ -30,7 +31,7 @@ function ofRhythm({ who, from, payload, event, scenario, departed }: AtArrival<H
   if (payload.number !== SETTLED || from !== subjectAt(scenario, event.at)) return undefined;
   return {
     title: 'Heartbeats arrive',
-    text: `${who} ${departed(windowSize, who) ? 'does not learn' : 'learns'} how regularly the <settled>heartbeats</settled> of ${from} arrive. Each one resets its <now>suspicion φ</now> to 0.`,
+    text: say`${who} ${departed(windowSize, who) ? 'does not learn' : 'learns'} how regularly the <settled>heartbeats</settled> of ${from} arrive. Each one resets its <now>suspicion φ</now> to 0.`,
   };
 }
 
@@ -50,23 +51,22 @@ function ofLearntGap({ who, from, past, world, isOriginal }: AtArrival<Heartbeat
   const unlearnt = { ...state, peers: { [from]: { ...peer, intervals: PersistentVector.of(usual) } } };
   if (gaps.length - usual.length < 2 || phi(model, level.elapsed, expectedOf(unlearnt, from)) < threshold)
     return undefined;
-  const now = `silent for ${inMs(gap, 0)}`;
   return {
     title: 'A long gap was learnt',
-    text: `${from} seemed <now>${now}</now>, but ${who} did not suspect it. ${who} has learnt from earlier long gaps, so φ stayed below ${threshold}.`,
+    text: say`${from} seemed <now>silent for ${inMs(gap, 0)}</now>, but ${who} did not suspect it. ${who} has learnt from earlier long gaps, so φ stayed below ${threshold}.`,
     weight: 'key',
   };
 }
 
 function ofTrust({ who, event, detail, scenario, past }: AtStep<About>): Telling {
   const isAside = detail.process !== subjectAt(scenario, event.at) && hasJustResumed(past, who);
-  const cause = past.kind(past.cause(event.id)) === 'receive' ? 'A heartbeat arrives and φ falls' : 'φ falls';
-  const text = `${cause}, so ${who} trusts ${detail.process} again.`;
+  const cause = past.kind(past.cause(event.id)) === 'receive' ? say`A heartbeat arrives and φ falls` : 'φ falls';
+  const text = say`${cause}, so ${who} trusts ${detail.process} again.`;
   return {
     title: `${who} trusts again`,
     text,
     assumes: [suspects],
-    plain: `${who} trusts ${detail.process} again.`,
+    plain: say`${who} trusts ${detail.process} again.`,
     weight: isAside ? 'detail' : 'turn',
   };
 }
@@ -79,24 +79,24 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
   const limit = decided(suspects)?.facts.threshold;
   if (level === undefined || limit === undefined) return undefined;
   const isRight = isDown(past, subject, event.at);
-  const now = `silent for ${inMs(level.elapsed, 0)}${hasDrifted(who, world()) ? ` by the clock of ${who}` : ''}`;
+  const now = say`silent for ${inMs(level.elapsed, 0)}${hasDrifted(who, world()) ? say` by the clock of ${who}` : ''}`;
   const assuming = {
     assumes: [suspects, windowSize, ignoresSilence],
-    plain: `${subject} ${isRight ? 'is' : 'seems'} ${now}, and ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
+    plain: say`${subject} ${isRight ? 'is' : 'seems'} ${now}, and ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
   };
   const sooner = isRight && soonerObserver(at, event.at - level.elapsed, level.std);
   if (sooner) {
-    const text = `${sooner} got regular heartbeats, so it noticed the crash first. ${who} got irregular ones, and suspects only when ${subject} is <now>${now}</now>.`;
+    const text = say`${sooner} got regular heartbeats, so it noticed the crash first. ${who} got irregular ones, and suspects only when ${subject} is <now>${now}</now>.`;
     return { ...assuming, title: `${who} suspects`, text, weight: 'key' };
   }
   const pause = stateIn(detector, world(), who)?.options.acceptablePause ?? 0;
-  const settled = `usual ${inMs(level.mean - pause, 0)}`;
-  const allowed = pause > 0 ? ` plus an acceptable pause of ${inMs(pause, 0)}` : '';
-  const fault = `threshold of ${limit}`;
+  const settled = say`usual ${inMs(level.mean - pause, 0)}`;
+  const allowed = pause > 0 ? say` plus an acceptable pause of ${inMs(pause, 0)}` : '';
+  const fault = say`threshold of ${limit}`;
   return {
     ...assuming,
     title: isRight ? `${who} suspects` : `${who} suspects wrongly`,
-    text: `${subject} ${isRight ? 'is' : 'seems'} <now>${now}</now>, not the ${hasJustResumed(past, who) ? settled : `<settled>${settled}</settled>`}${allowed}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the <fault>${fault}</fault>, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
+    text: say`${subject} ${isRight ? 'is' : 'seems'} <now>${now}</now>, not the ${hasJustResumed(past, who) ? settled : say`<settled>${settled}</settled>`}${allowed}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the <fault>${fault}</fault>, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
     // After a pause, waiting heartbeats change the usual gap in the same instant.
     weight: subject === subjectAt(scenario, event.at) ? 'key' : 'turn',
     focus: { missing: { type: 'Heartbeat', from: subject, words: 'no heartbeat' } },

@@ -1,4 +1,5 @@
 /** Which silences keep φ below its threshold. */
+import { say } from '#say';
 import { durationsOnly, harmful, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { isUnnoticedCrash, silenceOf } from '../../common/detection.ts';
 import { detector } from '../algorithm/detector.ts';
@@ -13,7 +14,7 @@ export const tolerance: Tolerance = {
     if (fault.kind === 'crash')
       return (
         isUnnoticedCrash(fault, run, slack) &&
-        `${fault.process} restarts before φ reaches the threshold, so no node notices the crash.`
+        say`${fault.process} restarts before φ reaches the threshold, so no node notices the crash.`
       );
     const silence = silenceOf(fault, run, slack);
     if (silence === 'mistaken')

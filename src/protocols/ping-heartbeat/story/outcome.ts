@@ -1,4 +1,5 @@
 /** The two costs of a timeout in the whole run: false suspicions, and the time until a crash is noticed. */
+import type { Words } from '#say';
 import { inMs, joined, msText } from '../../../core/base/words.ts';
 import { mistake } from '../../../core/check/detection/mistake.ts';
 import {
@@ -68,7 +69,7 @@ function hasOnlyCrashes(scenario: Scenario): boolean {
 function byNoticeAndTimeout(
   late: ReturnType<typeof opinionsOf>,
   announced: readonly FoundStep<Suspicion>[],
-): string | undefined {
+): Words | undefined {
   const noticed = late.filter(({ after }) => after === 'down');
   const quick = noticed.filter(({ observer, subject, until }) =>
     announced.some(({ process, detail, at }) => process === observer && detail.process === subject && at === until),

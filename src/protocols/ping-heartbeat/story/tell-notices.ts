@@ -1,4 +1,5 @@
 /** The sentences about crash notices: who sends one, what it saves, and why none came. */
+import { say } from '#say';
 import { inMs, joined, msText } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -35,7 +36,7 @@ export function ofNotice({ who, event, past, world, detail }: AtStep<About>, { t
   const isDown = withStatus(world(), 'crashed', [subject]).length > 0;
   return {
     text: joined([
-      strings.tellNotice(who, subject, `<now>${delay}</now>`),
+      strings.tellNotice(who, subject, say`<now>${delay}</now>`),
       isDown ? strings.noWait(msText(timeout)) : strings.restarted(subject),
     ]),
     title: strings.suspects(who, subject),

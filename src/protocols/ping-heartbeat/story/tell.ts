@@ -1,5 +1,6 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 
+import { say, type Words } from '#say';
 import { asSentence, joined, msText } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -102,7 +103,7 @@ function ofSuspicion(at: AtStep<Suspicion>): Telling | undefined {
 function ofSilence(
   { who, event, detail: { process: subject } }: AtStep<About>,
   state: Detector,
-  verdict: string,
+  verdict: Words,
 ): Telling {
   const isPing = state.style === 'ping';
   const time = msText(state.timeout);
@@ -111,7 +112,7 @@ function ofSilence(
   const trusted = Object.keys(state.peers).filter((peer) => !suspectsOf(state).includes(peer));
   const heard = { type, from: trusted, to: who, since };
   return {
-    text: (isPing ? strings.tellNoPong : strings.tellNoHeartbeat)(subject, `<fault>${time}</fault>`, who, verdict),
+    text: (isPing ? strings.tellNoPong : strings.tellNoHeartbeat)(subject, say`<fault>${time}</fault>`, who, verdict),
     focus: {
       missing: { type, from: subject, since, words: (isPing ? strings.noPong : strings.noHeartbeat)(time) },
       also: isPing ? [{ type: 'Ping', from: who, to: subject }] : [heard],
@@ -122,7 +123,7 @@ function ofSilence(
 }
 
 /** What became of the last sign of life that the subject sent during the timeout. */
-function whyWrong({ who, event, past, detail: { process } }: AtStep<About>, { timeout }: Detector): string | undefined {
+function whyWrong({ who, event, past, detail: { process } }: AtStep<About>, { timeout }: Detector): Words | undefined {
   const [last] = findMessages(past, { type: ['Heartbeat', 'Pong'], from: process, to: who, since: event.at - timeout });
   if (last === undefined) return undefined;
   const fate = fateOf(past, last);

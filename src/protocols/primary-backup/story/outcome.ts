@@ -1,5 +1,6 @@
 /** What the clients are left with: lost writes, stale reads, or neither. */
 
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
@@ -22,22 +23,22 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (newest === undefined || verdicts.some(({ holds }) => holds === false)) return undefined;
   const lost = lostWrites(newest, trace);
   if (lost.length > 0) {
-    const fault = `${writesText(lost)} got an ok and ${lost.length === 1 ? 'is' : 'are'} lost.`;
+    const fault = say`${writesText(lost)} got an ok and ${lost.length === 1 ? 'is' : 'are'} lost.`;
     const risk = newest.options.ack === 'primary' ? ASYNCHRONOUS : undefined;
     return {
       result: 'allowed',
       title: 'Ok, but lost',
-      text: joined([`<fault>${fault}</fault>`, risk?.text ?? tellWipe(run)]),
+      text: joined([say`<fault>${fault}</fault>`, risk?.text ?? tellWipe(run)]),
       risk,
       assumes: WRITE_RULES,
       plain: fault,
     };
   }
   if (matches.some(({ situation }) => situation === 'stale-read')) {
-    const fault = 'A read missed a write that already had its ok.';
+    const fault = say`A read missed a write that already had its ok.`;
     const risk = riskOfReads(newest.options);
     const isReplaced = trace.steps('promote').length > 0;
-    const text = joined([`<fault>${fault}</fault>`, risk?.text ?? (isReplaced && REPLACED)]);
+    const text = joined([say`<fault>${fault}</fault>`, risk?.text ?? (isReplaced && REPLACED)]);
     return {
       result: 'allowed',
       title: 'A read was stale',
@@ -51,13 +52,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   return {
     result: 'fine',
     title: 'Nothing is lost',
-    text: `<settled>Every request is answered, and no write is lost.</settled>`,
+    text: say`<settled>Every request is answered, and no write is lost.</settled>`,
     safe: 'No write with an ok is lost.',
     risk: riskIn(world, run),
   };
 }
 
-function tellWipe(run: EndedRun): string | undefined {
+function tellWipe(run: EndedRun): Words | undefined {
   const wiped = run.scenario.processes.find((id) => wipedAt(run, id) >= 0);
-  return wiped && `The algorithm assumes that disks last, but ${wiped} lost its disk.`;
+  return wiped && say`The algorithm assumes that disks last, but ${wiped} lost its disk.`;
 }

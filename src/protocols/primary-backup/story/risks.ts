@@ -1,5 +1,6 @@
 /** The settings that give up a promise. The same sentence warns of the damage and explains it. */
 
+import { say } from '#say';
 import { type Risk, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -45,7 +46,7 @@ function riskOfWipe(run: RunSoFar, ack: Options['ack']): Risk | undefined {
   if (wiped === undefined || ack === 'primary') return undefined;
   return {
     text: isMonitor(wiped)
-      ? `${wiped} lost its disk and forgot the epoch, so it can give one epoch two primaries.`
-      : `${wiped} lost its disk. If a failover relies on its log before it has caught up, a write with an ok is lost.`,
+      ? say`${wiped} lost its disk and forgot the epoch, so it can give one epoch two primaries.`
+      : say`${wiped} lost its disk. If a failover relies on its log before it has caught up, a write with an ok is lost.`,
   };
 }

@@ -1,4 +1,5 @@
 /** The sentences of lost writes, stale reads and two primaries. */
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -42,14 +43,14 @@ export function ofStaleRead({ who, event, detail, world, past, decided }: AtStep
   const state = stateIn(server, world(), from);
   const isReplaced = state?.primary === from && state.epoch < (newestLog(world())?.logEpoch ?? 0);
   const isHasty = decided(mayAnswer, past.cause(arrival))?.departs;
-  const how = isHasty ? 'without waiting to catch up' : 'from a log that was behind';
-  const cause = isReplaced ? 'was replaced as the primary, but still answers' : `has answered ${how}`;
-  const fault = `${who} reads the stale ${pairText(detail)}`;
-  const settled = `${pairText(missed)} got its ok`;
+  const how = isHasty ? say`without waiting to catch up` : say`from a log that was behind`;
+  const cause = isReplaced ? say`was replaced as the primary, but still answers` : say`has answered ${how}`;
+  const fault = say`${who} reads the stale ${pairText(detail)}`;
+  const settled = say`${pairText(missed)} got its ok`;
   const ok = okFor(missed);
   return {
-    text: `${from} ${cause}. So <fault>${fault}</fault>, although <settled>${settled}</settled> before the read began.`,
-    plain: `${fault}, although ${settled} before the read began.`,
+    text: say`${from} ${cause}. So <fault>${fault}</fault>, although <settled>${settled}</settled> before the read began.`,
+    plain: say`${fault}, although ${settled} before the read began.`,
     title: 'A stale read',
     weight: 'harm',
     focus: { chain: isHasty ? 4 : 2, effects: false, also: [ok], settled: ok, fault: { type: 'Reply', from, to: who } },
@@ -63,8 +64,8 @@ export function ofUnfencedOk({ who, event, detail, world, past, departed }: AtSt
   const ack = past.cause(past.cause(past.cause(event.id)));
   const [backup, old] = [past.from(ack), past.to(ack)].map((lane) => past.lanes[lane]);
   if (past.word(ack) !== 'Ack' || old === newest.id) return undefined;
-  const now = `${backup} has stored ${pairText(detail)} for ${old}, the old primary`;
-  const text = `<now>${now}</now>. So <fault>${who} gets an ok</fault> for a write that ${newest.id}, the new primary, lacks.`;
+  const now = say`${backup} has stored ${pairText(detail)} for ${old}, the old primary`;
+  const text = say`<now>${now}</now>. So <fault>${who} gets an ok</fault> for a write that ${newest.id}, the new primary, lacks.`;
   return {
     ...LOSS,
     text,
@@ -74,10 +75,10 @@ export function ofUnfencedOk({ who, event, detail, world, past, departed }: AtSt
 }
 
 /** The monitor may promote the very server that it has suspected. */
-export function tellOffice(who: ProcessId, epoch: number, past: Trace): string {
+export function tellOffice(who: ProcessId, epoch: number, past: Trace): Words {
   const previous = lastStep('promote', past, ({ detail }) => detail.epoch < epoch)?.detail.process;
   const isAgain = (previous ?? lastStep('suspect', past)?.detail.process) === who;
-  return isAgain ? `${who} is the primary again` : `${who} is the new primary`;
+  return isAgain ? say`${who} is the primary again` : say`${who} is the new primary`;
 }
 
 /** The last primary that took office before this one, unless that was the first, or it has lost its disk. */
@@ -102,13 +103,13 @@ export function ofLossAtTakeover(at: Occasion, state: Server): Telling | undefin
   const lost = lacked.filter((write) => !old.some((one) => isOkFor(write, one)));
   const last = lost.at(-1);
   if (last === undefined) {
-    const text = `<now>${now}</now>. This failover loses no write: ${writesText(lacked)} ${lacked.length === 1 ? 'was' : 'were'} already missing after an earlier one.`;
+    const text = say`<now>${now}</now>. This failover loses no write: ${writesText(lacked)} ${lacked.length === 1 ? 'was' : 'were'} already missing after an earlier one.`;
     return { text, title: `${who} is primary`, weight: 'key', focus: { chain: 1, effects: false } };
   }
-  const fault = `it ${lost.length < lacked.length ? 'also ' : ''}lacks ${writesText(lost)}`;
+  const fault = say`it ${lost.length < lacked.length ? 'also ' : ''}lacks ${writesText(lost)}`;
   const haste = departed(hasEnoughLogs) && 'The monitor took the first server that answered.';
   const cause = state.options.ack === 'primary' ? 'The old primary said ok without waiting for a backup.' : haste;
-  const plain = `<now>${now}</now>, but <fault>${fault}</fault>: acknowledged data is lost.`;
+  const plain = say`<now>${now}</now>, but <fault>${fault}</fault>: acknowledged data is lost.`;
   return {
     ...LOSS,
     text: joined([cause, plain]),
@@ -122,11 +123,11 @@ export function ofLossAtTakeover(at: Occasion, state: Server): Telling | undefin
 export function ofReusedEpoch({ who, past }: Occasion, { epoch }: Server): Telling | undefined {
   const other = lastStep('promote', past, ({ detail }) => detail.epoch === epoch && detail.process !== who);
   if (other === undefined) return undefined;
-  const now = `promoted ${other.detail.process}`;
-  const fault = `promotes ${who}`;
+  const now = say`promoted ${other.detail.process}`;
+  const fault = say`promotes ${who}`;
   const also = [{ type: 'Promote', to: other.detail.process }];
   return {
-    text: `${other.process} <now>${now}</now> in epoch ${epoch}, and forgot that in a crash. Now it <fault>${fault}</fault> in epoch ${epoch} too: one epoch has two primaries.`,
+    text: say`${other.process} <now>${now}</now> in epoch ${epoch}, and forgot that in a crash. Now it <fault>${fault}</fault> in epoch ${epoch} too: one epoch has two primaries.`,
     title: 'Two primaries in one epoch',
     weight: 'harm',
     focus: { chain: 1, effects: false, also, fault: { type: 'Promote', to: who } },
@@ -139,10 +140,9 @@ export function ofSplitBrain({ id, epoch }: Server, entry: Entry, index: number,
     (one) => one.primary === one.id && one.epoch > epoch && isUp(world, one.id),
   );
   if (rival === undefined || contains(rival.log, { ...entry, index })) return undefined;
-  const fault = `${id} answers ok to ${pairText(entry)}`;
   const also = [{ type: 'Reply', from: [id, rival.id], since: world.at }];
   return {
-    text: `Split brain: ${id} and ${rival.id} both act as the primary. <fault>${fault}</fault>, which ${rival.id} does not have.`,
+    text: say`Split brain: ${id} and ${rival.id} both act as the primary. <fault>${id} answers ok to ${pairText(entry)}</fault>, which ${rival.id} does not have.`,
     title: 'Split brain',
     despite: [takesWrites, mayCommit],
     weight: 'harm',

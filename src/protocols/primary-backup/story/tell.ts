@@ -1,5 +1,6 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
 
+import { say, type Words } from '#say';
 import { count, joined, lengthText, listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -47,23 +48,23 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     append: ofAppend,
     copy: ({ who, detail, scenario }) => ({
-      text: `${who} stores ${count(detail.writes, 'write')} and confirms that to the primary.`,
+      text: say`${who} stores ${count(detail.writes, 'write')} and confirms that to the primary.`,
       title: 'A backup stores it',
       weight: scenario.faults.length === 0 ? 'turn' : 'detail',
       focus: { chain: 1, key: 'Ack' },
     }),
     commit: ofCommit,
     refuse: ({ who, detail }) => ({
-      text: `${who} has heard from too few backups lately, so it refuses ${pairText(detail)}.`,
+      text: say`${who} has heard from too few backups lately, so it refuses ${pairText(detail)}.`,
       title: 'A write is refused',
       weight: 'key',
       rule: takesWrites,
       focus: { chain: 1 },
     }),
-    rollback: (at) => ofSurplus(at, 'rolls back its log', 'Rollback'),
+    rollback: (at) => ofSurplus(at, say`rolls back its log`, 'Rollback'),
     diverge: (at) => ofSurplus(at, 'stops replicating', 'The logs differ'),
     hold: ({ who, detail }) => ({
-      text: `${who} has not committed index ${detail.after} yet. It holds the read of ${detail.client} until then.`,
+      text: say`${who} has not committed index ${detail.after} yet. It holds the read of ${detail.client} until then.`,
       title: 'A read waits',
       weight: 'key',
       rule: mayAnswer,
@@ -72,14 +73,14 @@ export const tell = narration<typeof messages, typeof steps>({
     suspect: ofSuspicion,
     promote: ofPromotion,
     drop: ({ who, detail }) => ({
-      text: `${who} drops ${listOf(detail.servers)}: the primary gets no answer. Only the remaining servers count for an ok.`,
+      text: say`${who} drops ${listOf(detail.servers)}: the primary gets no answer. Only the remaining servers count for an ok.`,
       title: 'A server is dropped',
       assumes: [acceptsLog],
       weight: 'key',
       focus: { chain: 1 },
     }),
     readmit: ({ who, detail }) => ({
-      text: `The primary hears from ${listOf(detail.servers)} again, so ${who} updates the members.`,
+      text: say`The primary hears from ${listOf(detail.servers)} again, so ${who} updates the members.`,
       title: 'A server is back',
       focus: { chain: 1 },
     }),
@@ -90,9 +91,9 @@ export const tell = narration<typeof messages, typeof steps>({
 });
 
 function ofOldLeader(at: AtEvent<'timer'>): Telling | undefined {
-  const say = (next: string, epoch: number) =>
-    `${at.who} cannot hear the new primary ${next}. It still thinks that it is the primary of epoch ${epoch}.`;
-  return tellOldLeader(at, { role: 'primary', epoch: 'epoch' }, say);
+  const sentence = (next: string, epoch: number) =>
+    say`${at.who} cannot hear the new primary ${next}. It still thinks that it is the primary of epoch ${epoch}.`;
+  return tellOldLeader(at, { role: 'primary', epoch: 'epoch' }, sentence);
 }
 
 export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
@@ -107,37 +108,41 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
 
 function ofSend({ who, event: { type, to }, decided }: AtEvent<'send'>): Telling | undefined {
   if (type === 'Rejected') {
-    const reason = decided(acceptsLog) ? ', the primary of an older epoch' : '';
-    const text = `${who} rejects the log of ${to}${reason}.`;
+    const reason = decided(acceptsLog) ? say`, the primary of an older epoch` : '';
+    const text = say`${who} rejects the log of ${to}${reason}.`;
     return {
       text,
-      plain: `${who} rejects the log of ${to}.`,
+      plain: say`${who} rejects the log of ${to}.`,
       title: 'A log is rejected',
       rule: acceptsLog,
       focus: { chain: 1 },
     };
   }
   if (type !== 'Sync') return undefined;
-  const text = `${who} is a backup, so its log may be behind. Before it answers the read, it <now>asks ${to} how far the log is committed</now>.`;
+  const text = say`${who} is a backup, so its log may be behind. Before it answers the read, it <now>asks ${to} how far the log is committed</now>.`;
   return { text, title: `${who} syncs`, weight: 'key', focus: { chain: 1, key: 'Sync' } };
 }
 
 function ofRead({ who, detail }: AtStep<Answer>): Telling {
-  return { text: `<now>${who} reads ${pairText(detail)}</now>.`, title: 'A read', focus: { chain: 2, effects: false } };
+  return {
+    text: say`<now>${who} reads ${pairText(detail)}</now>.`,
+    title: 'A read',
+    focus: { chain: 2, effects: false },
+  };
 }
 
 function ofAppend({ who, detail, world }: AtStep<Pair & Indexed>): Telling | undefined {
   const state = stateIn(server, world(), who);
   if (state === undefined || state.peers.length === 0) return undefined;
-  const appends = `${who} appends ${pairText(detail)}`;
+  const appends = say`${who} appends ${pairText(detail)}`;
   const needed = quorumOf(state);
   if (inReach(world(), who, state.members).length < needed && needed <= state.members.length) {
     const fault = tellObstacles(world(), who, state.members);
-    const text = `${appends}, but the ok must wait: it needs a copy on ${needed === state.members.length ? 'every server' : `${needed} servers`}. <fault>${fault}</fault>`;
+    const text = say`${appends}, but the ok must wait: it needs a copy on ${needed === state.members.length ? 'every server' : say`${needed} servers`}. <fault>${fault}</fault>`;
     return { text, title: 'A write waits', weight: 'key', rule: mayCommit, focus: { chain: 1 } };
   }
   return {
-    text: `${appends} to its log and <now>sends a copy to each backup</now>.`,
+    text: say`${appends} to its log and <now>sends a copy to each backup</now>.`,
     title: `Write ${detail.index} arrives`,
     despite: [takesWrites, mayCommit],
     weight: detail.index > 2 ? 'detail' : 'turn',
@@ -165,39 +170,39 @@ function ofCommit({ who, detail: { index }, world, scenario, decided }: AtStep<I
     despite: [takesWrites, mayCommit],
   } as const;
   if (members.length === 1 && peers.length > 0) {
-    const text = `The monitor has dropped ${listOf(peers)} from the members, so one copy is enough. ${who} commits ${pairText(entry)} alone and <settled>${settled}</settled>.`;
+    const text = say`The monitor has dropped ${listOf(peers)} from the members, so one copy is enough. ${who} commits ${pairText(entry)} alone and <settled>${settled}</settled>.`;
     const also = [{ type: 'Members', to: who }, ok];
     return { ...head, weight: 'key', text, focus: { ...ARRIVAL, also, key: 'Reply', settled: ok } };
   }
   if (needed === 1) {
-    const text = `${who} stores ${pairText(entry)} and <settled>${settled}</settled>, without waiting for a backup.`;
+    const text = say`${who} stores ${pairText(entry)} and <settled>${settled}</settled>, without waiting for a backup.`;
     return { ...head, text, focus: { chain: 1, key: 'Reply', settled: ok } };
   }
-  const all = needed === 2 ? 'Both' : `All ${needed}`;
-  const share = needed === members.length ? all : `At least ${needed} of ${members.length}`;
-  const now = `${share} ${members.length > peers.length ? '' : 'remaining '}servers have stored ${pairText(entry)}`;
-  const text = `<now>${now}</now>. That is enough, so the primary commits it and <settled>${settled}</settled>.`;
+  const all = needed === 2 ? 'Both' : say`All ${needed}`;
+  const share = needed === members.length ? all : say`At least ${needed} of ${members.length}`;
+  const now = say`${share} ${members.length > peers.length ? '' : 'remaining '}servers have stored ${pairText(entry)}`;
+  const text = say`<now>${now}</now>. That is enough, so the primary commits it and <settled>${settled}</settled>.`;
   const counted = { type: 'Ack', where: ({ length }: Of<'Ack'>['payload']) => length >= index };
   return { ...head, text, focus: { chain: 3, counted, settled: ok } };
 }
 
-function ofSurplus({ who, detail }: AtStep<Tail>, fault: string, title: string): Telling {
-  const text = `${who} has ${count(detail.writes, 'write')} that the primary lacks, so it <fault>${fault}</fault>.`;
+function ofSurplus({ who, detail }: AtStep<Tail>, fault: Words, title: string): Telling {
+  const text = say`${who} has ${count(detail.writes, 'write')} that the primary lacks, so it <fault>${fault}</fault>.`;
   return { text, title, weight: 'key', focus: ARRIVAL };
 }
 
 function ofSuspicion({ who, event, detail, past, departed, world }: AtStep<Succession>): Telling {
-  const begins = `It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
+  const begins = say`It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
   const head = { title: 'Failover begins', weight: 'key' } as const;
   // A monitor that has forgotten its epoch may hear heartbeats and not count them.
   if (isForced(past, event.id) || departed(keepsEpoch))
-    return { ...head, text: `${who} suspects ${detail.process}. ${begins}` };
+    return { ...head, text: say`${who} suspects ${detail.process}. ${begins}` };
   const missing = { type: 'Heartbeat', from: detail.process, since: event.at, words: 'no heartbeat' };
   const timeout = stateIn(monitor, world(), who)?.options.failoverTimeout;
-  const within = timeout === undefined ? 'in time' : `within its timeout of ${lengthText(timeout)}`;
+  const within = timeout === undefined ? 'in time' : say`within its timeout of ${lengthText(timeout)}`;
   return {
     ...head,
-    text: `${who} hears <fault>no heartbeat from ${detail.process}</fault> ${within}. ${begins}`,
+    text: say`${who} hears <fault>no heartbeat from ${detail.process}</fault> ${within}. ${begins}`,
     focus: { missing },
   };
 }
@@ -206,20 +211,20 @@ function ofPosition({ who, from, payload, world }: AtArrival<Position>): Telling
   if (payload.promotable) return undefined;
   const state = stateIn(monitor, world(), who);
   if (state?.primary !== null || state.epoch !== payload.epoch) return undefined;
-  const text = `${from} answers, but ${who} <now>may not promote ${from}</now>. It waits for another server.`;
+  const text = say`${from} answers, but ${who} <now>may not promote ${from}</now>. It waits for another server.`;
   return { text, title: `${from} is not promoted`, weight: 'key', focus: ARRIVAL };
 }
 
 function ofPromotion({ who, detail, decided }: AtStep<Succession>): Telling {
-  const now = `${who} promotes ${detail.process}`;
+  const now = say`${who} promotes ${detail.process}`;
   const enough = decided(hasEnoughLogs);
   const seen = count(enough?.facts.logs ?? 1, 'log');
   const counted = { type: 'Position', where: ({ epoch }: Position) => epoch === detail.epoch };
   return {
     text: enough?.departs
-      ? `<now>${now}</now>, which answered first. It compares no logs.`
-      : `<now>${now}</now> after it has seen ${seen}.`,
-    plain: `${now} after it has seen ${seen}.`,
+      ? say`<now>${now}</now>, which answered first. It compares no logs.`
+      : say`<now>${now}</now> after it has seen ${seen}.`,
+    plain: say`${now} after it has seen ${seen}.`,
     title: 'Promotion',
     rule: decided(isNewerLog) ? isNewerLog : hasEnoughLogs,
     focus: { chain: 1, counted, key: 'Promote' },
@@ -233,18 +238,18 @@ function ofTakeover(at: Occasion): Telling | undefined {
   const { epoch } = state;
   const promotion = lastStep('promote', past);
   if ((promotion?.detail.epoch ?? 1) > epoch) {
-    const text = `${who} takes itself for the primary of epoch ${epoch}. It does not know that it was replaced.`;
+    const text = say`${who} takes itself for the primary of epoch ${epoch}. It does not know that it was replaced.`;
     return { text, title: 'An old primary' };
   }
   const title = `${who} is primary`;
   if (epoch === 1 || past.kind(past.cause(event.id)) !== 'receive')
-    return { text: `${who} acts as the primary: it takes the writes.`, title, weight: 'detail' };
+    return { text: say`${who} acts as the primary: it takes the writes.`, title, weight: 'detail' };
   const harm = ofReusedEpoch(at, state) ?? ofLossAtTakeover(at, state);
   if (harm) return harm;
   const now = tellOffice(who, epoch, past);
   const old = lastStep('suspect', past)?.detail.process;
-  const cause = old !== who && `${state.monitor} has given up on ${old}.`;
-  const text = joined([cause, `<now>${now}</now>, in epoch ${epoch}. It has every write that got an ok so far.`]);
+  const cause = old !== who && say`${state.monitor} has given up on ${old}.`;
+  const text = joined([cause, say`<now>${now}</now>, in epoch ${epoch}. It has every write that got an ok so far.`]);
   const positions = { type: 'Position', until: promotion?.at, where: (one: Position) => one.epoch === epoch };
   return { text, title, weight: 'key', focus: { ...ARRIVAL, also: [positions] } };
 }
@@ -256,6 +261,6 @@ function ofDemotion({ who, event, past }: Occasion): Telling | undefined {
   const led = lastSent('Heartbeat', past, ({ from }) => from === who);
   const followed = lastSent('Ack', past, ({ from, payload }) => from === who && payload.epoch < epoch);
   if (led === undefined || led.send < (followed?.send ?? 0)) return undefined;
-  const text = `${who}, the old primary, hears from the primary of epoch ${epoch} and becomes its backup.`;
+  const text = say`${who}, the old primary, hears from the primary of epoch ${epoch} and becomes its backup.`;
   return { text, title: `${who} is a backup`, focus: ARRIVAL };
 }

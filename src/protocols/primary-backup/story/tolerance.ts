@@ -1,5 +1,6 @@
 /** The monitor replaces a silent primary. */
 
+import { say } from '#say';
 import { listOf, timeText } from '../../../core/base/words.ts';
 import {
   type Fault,
@@ -26,7 +27,7 @@ export const tolerance: Tolerance = {
             at,
             process,
             without: [former],
-            text: `At ${timeText(at)}, ${process} promotes the backup ${detail.process} in place of ${former}.`,
+            text: say`At ${timeText(at)}, ${process} promotes the backup ${detail.process} in place of ${former}.`,
           }
         : [];
     }),
@@ -63,7 +64,7 @@ function ofBackups(backups: readonly string[], { servers, options }: Monitor, fa
   const needed = copiesNeeded(options.ack, servers.length);
   return servers.length - backups.length >= needed && run.scenario.faults.length === 1
     ? ifHarmless(
-        `An ok needs only ${needed} of the ${servers.length} servers, so the primary need not wait for ${listOf(backups)}.`,
+        say`An ok needs only ${needed} of the ${servers.length} servers, so the primary need not wait for ${listOf(backups)}.`,
       )
     : undefined;
 }

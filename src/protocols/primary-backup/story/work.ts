@@ -1,5 +1,6 @@
 /** What a write or a failover waits for. */
 
+import { say, type Words } from '#say';
 import { count, joined } from '../../../core/base/words.ts';
 import {
   harmMeasure,
@@ -61,42 +62,42 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   return text === '' ? undefined : { text };
 }
 
-function tellWrites(state: Server, world: World): string {
+function tellWrites(state: Server, world: World): Words {
   const { id, primary, epoch, members, log, commit, divergesAt } = state;
-  if (primary === null) return `${id} does not know who is primary in epoch ${epoch}.`;
-  if (primary !== id) return divergesAt > 0 ? `${id} cannot follow: its log differs from the primary’s.` : '';
+  if (primary === null) return say`${id} does not know who is primary in epoch ${epoch}.`;
+  if (primary !== id) return divergesAt > 0 ? say`${id} cannot follow: its log differs from the primary’s.` : '';
   const obstacles = tellObstacles(world, id, members);
   if (!takesWrites(state))
     return state.inContact.length < state.options.minBackups
-      ? joined([`${id} hears too few backups to take writes.`, obstacles])
-      : `${id} refuses writes.`;
-  if (quorumOf(state) > members.length) return `${id} commits no write, even if every server has a copy.`;
+      ? joined([say`${id} hears too few backups to take writes.`, obstacles])
+      : say`${id} refuses writes.`;
+  if (quorumOf(state) > members.length) return say`${id} commits no write, even if every server has a copy.`;
   const entry = entryAt(log, commit + 1);
   if (entry === undefined) return '';
   const copies = copiesOf(state, members, commit + 1);
   const needed = quorumOf(state);
-  const has = copies < needed ? `knows of ${copies} of the ${needed} copies it needs` : 'needs more copies';
-  return joined([`${id} ${has} of ${pairText(entry)}.`, obstacles]);
+  const has = copies < needed ? say`knows of ${copies} of the ${needed} copies it needs` : 'needs more copies';
+  return joined([say`${id} ${has} of ${pairText(entry)}.`, obstacles]);
 }
 
-function tellHeld({ id, held, primary, members, commit }: Server, world: World): string {
+function tellHeld({ id, held, primary, members, commit }: Server, world: World): Words {
   if (held.length === 0) return '';
   if (held.every(({ after }) => after <= commit))
-    return `${id} holds a read, although it has all that the read must see.`;
+    return say`${id} holds a read, although it has all that the read must see.`;
   const needs = members.filter((one) => primary === id || one === primary);
-  return joined([`${id} holds a read until more of its log is committed.`, tellObstacles(world, id, needs)]);
+  return joined([say`${id} holds a read until more of its log is committed.`, tellObstacles(world, id, needs)]);
 }
 
-function tellFailover(process: ProcessId, world: World): string {
+function tellFailover(process: ProcessId, world: World): Words {
   const state = stateIn(monitor, world, process);
   if (state?.primary !== null) return '';
   const { answers, members } = state;
   const needed = logsNeeded(state);
-  if (needed > members.length) return `${process} has seen ${count(answers.length, 'log')}, and promotes no server.`;
+  if (needed > members.length) return say`${process} has seen ${count(answers.length, 'log')}, and promotes no server.`;
   const text =
     answers.length < needed
-      ? `${process} needs to see ${count(needed, 'log')} to promote a server, and has seen ${answers.length}.`
-      : `${process} may promote none of the servers that answered.`;
+      ? say`${process} needs to see ${count(needed, 'log')} to promote a server, and has seen ${answers.length}.`
+      : say`${process} may promote none of the servers that answered.`;
   return joined([text, tellObstacles(world, process, members)]);
 }
 
@@ -125,7 +126,7 @@ function outageOf(world: World): Outage | undefined {
     return { text: 'No primary is running.', reason };
   }
   const { id, members } = primary;
-  const needs = quorumOf(primary) > 1 && `${id} needs ${quorumOf(primary)} copies of a write.`;
+  const needs = quorumOf(primary) > 1 && say`${id} needs ${quorumOf(primary)} copies of a write.`;
   const reason = tellWrites(primary, world) || joined([needs, tellObstacles(world, id, members)]);
   return { text: 'Writes are blocked.', reason };
 }

@@ -1,3 +1,4 @@
+import { say } from '#say';
 import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -32,8 +33,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     result: 'fine',
     risk,
     text: strings.endRecovered(
-      `<fault>${strings.erasedMemory}</fault>`,
-      `<settled>${strings.diskKept(restart.detail.count)}</settled>`,
+      say`<fault>${strings.erasedMemory}</fault>`,
+      say`<settled>${strings.diskKept(restart.detail.count)}</settled>`,
       server,
     ),
   };

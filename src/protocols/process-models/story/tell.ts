@@ -1,4 +1,5 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
+import { say } from '#say';
 import {
   type AtArrival,
   type AtEvent,
@@ -51,7 +52,7 @@ function ofLoad({ who, event, scenario, past, detail }: AtStep<Loaded>): Telling
   const covers = (one: Fault) => (one.kind === 'crash' || one.kind === 'restart') && one.process === who;
   if (lost <= 0) return { text, title, covers, weight: 'key' };
   const fault = strings.additionsLost(lost);
-  return { text: `${text} <fault>${fault}</fault>`, title, covers, assumes: [isNew], plain: text, weight: 'harm' };
+  return { text: say`${text} <fault>${fault}</fault>`, title, covers, assumes: [isNew], plain: text, weight: 'harm' };
 }
 
 function ofAnswer({ who, event, scenario, past, detail }: AtStep<Counted>): Telling | undefined {

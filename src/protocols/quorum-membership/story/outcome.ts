@@ -1,4 +1,5 @@
 /** Who was declared dead, whether they obeyed, and who works at the end. */
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import type { EndedRun, FoundStep, OutcomeTelling, Risk, Trace, World } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -12,13 +13,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const declarations = stepsIn('declare', trace);
   const hasty = declarations.find(({ detail }) => 2 * detail.voters.length <= statuses.length)?.detail;
   if (hasty !== undefined) {
-    return { result: 'allowed', text: `${hasty.dead} was declared dead <fault>without a majority</fault>.` };
+    return { result: 'allowed', text: say`${hasty.dead} was declared dead <fault>without a majority</fault>.` };
   }
   const [ignored] = actsOfTheDead(trace);
   if (ignored !== undefined) {
     return {
       result: 'allowed',
-      text: `<fault>${ignored.process} went on working</fault> after the majority had declared it dead.`,
+      text: say`<fault>${ignored.process} went on working</fault> after the majority had declared it dead.`,
       risk,
     };
   }
@@ -26,11 +27,16 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const dead = [...new Set(declarations.map(({ detail }) => detail.dead))].sort();
   const story =
     dead.length === 0
-      ? 'Nobody was declared dead'
-      : `${dead.length > 3 ? count(dead.length, 'node') : listOf(dead)} ${dead.length === 1 ? 'was' : 'were'} declared dead, and did no more work in that epoch`;
-  if (working === 0) return { result: 'open', text: `${story}. At the end, no node works.`, safe: `${story}.` };
-  const settled = `${working} of ${statuses.length} nodes ${working === 1 ? 'works' : 'work'}`;
-  return { result: 'fine', text: `${story}. At the end, <settled>${settled}</settled>.`, safe: `${story}.`, risk };
+      ? say`Nobody was declared dead`
+      : say`${dead.length > 3 ? count(dead.length, 'node') : listOf(dead)} ${dead.length === 1 ? 'was' : 'were'} declared dead, and did no more work in that epoch`;
+  if (working === 0) return { result: 'open', text: say`${story}. At the end, no node works.`, safe: say`${story}.` };
+  const settled = say`${working} of ${statuses.length} nodes ${working === 1 ? 'works' : 'work'}`;
+  return {
+    result: 'fine',
+    text: say`${story}. At the end, <settled>${settled}</settled>.`,
+    safe: say`${story}.`,
+    risk,
+  };
 }
 
 function riskIn({ scenario, trace, verdicts }: EndedRun): Risk | undefined {
@@ -49,7 +55,7 @@ function riskIn({ scenario, trace, verdicts }: EndedRun): Risk | undefined {
   )?.process;
   return forgetful
     ? {
-        text: `${forgetful} lost its disk and forgot its votes, so it can support a node that was declared dead.`,
+        text: say`${forgetful} lost its disk and forgot its votes, so it can support a node that was declared dead.`,
         damage,
       }
     : undefined;

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
 
+import { say } from '#say';
 import { count, inMs } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -44,17 +45,19 @@ function ofVote({ who, detail: { dead }, event, past, world, decided }: AtStep<A
   const timeout = decided(votesDead)?.facts.timeout ?? 0;
   // It ignores the heartbeats of a node that others have declared dead.
   const heardAt = lastReceived('Heartbeat', past, ({ from, to }) => from === dead && to === who)?.at ?? 0;
-  const fault = `has ${event.at - heardAt < timeout ? 'accepted' : 'had'} no heartbeat from ${dead}`;
-  const now = `votes ${dead} dead`;
+  const fault = say`has ${event.at - heardAt < timeout ? 'accepted' : 'had'} no heartbeat from ${dead}`;
+  const now = say`votes ${dead} dead`;
   const tally = decided(declaresDead);
   const state = stateIn(member, world(), who);
   const nodes = tally?.facts.nodes ?? 0;
   const needed = state && fewest(nodes, (votes) => declaresDead(state, { votes }));
-  const quorum = needed === majorityOf(nodes) ? `: a majority of ${needed} must agree` : '';
-  const effect = tally?.departs ? ', and here one vote is enough' : tally && `, but one vote is not enough${quorum}`;
+  const quorum = needed === majorityOf(nodes) ? say`: a majority of ${needed} must agree` : '';
+  const effect = tally?.departs
+    ? say`, and here one vote is enough`
+    : tally && say`, but one vote is not enough${quorum}`;
   return {
-    text: `${who} <fault>${fault}</fault> for ${inMs(timeout, 0)}${event.at - heardAt < timeout ? ' by its own clock' : ''}. It <now>${now}</now>${effect ?? ''}.`,
-    plain: `${who} ${now}.`,
+    text: say`${who} <fault>${fault}</fault> for ${inMs(timeout, 0)}${event.at - heardAt < timeout ? say` by its own clock` : ''}. It <now>${now}</now>${effect ?? ''}.`,
+    plain: say`${who} ${now}.`,
     assumes: [votesDead],
     title: `A vote against ${dead}`,
     // An instant keeps one sentence, and a declaration matters more.
@@ -70,13 +73,13 @@ function ofDeclaration({ who, detail, scenario, world, decided }: AtStep<Declara
   if (dead === who) return undefined;
   const size = scenario.processes.length;
   const isMajority = 2 * voters.length > size;
-  const now = `${voters.length} of ${size} votes`;
-  const fault = `declares ${dead} dead`;
+  const now = say`${voters.length} of ${size} votes`;
+  const fault = say`declares ${dead} dead`;
   const against = statusesOf(world()).find(({ process }) => process === who)?.against.length ?? 0;
   const isSpared = isMajority && against > 1 && 2 * against <= size;
-  const contrast = isSpared ? ` The ${against} votes against ${who} are too few to declare it dead.` : '';
+  const contrast = isSpared ? say` The ${against} votes against ${who} are too few to declare it dead.` : '';
   return {
-    text: `${who} counts <now>${now}</now> against ${dead}. That is ${isMajority ? 'a majority, so' : 'not a majority, but'} it <fault>${fault}</fault>.${contrast}`,
+    text: say`${who} counts <now>${now}</now> against ${dead}. That is ${isMajority ? say`a majority, so` : say`not a majority, but`} it <fault>${fault}</fault>.${contrast}`,
     assumes: isSpared ? [declaresDead] : [],
     despite: [declaresDead, votesDead, mustObey],
     title: `${dead} is voted out`,
@@ -96,8 +99,8 @@ function ofWaiting({ who, event, scenario, world, decided }: Occasion): Telling 
   }
   if (decided(supportNeeded) === undefined) return undefined;
   return {
-    text: `<fault>${who} has no recent answers from a majority</fault>. It is healthy, but it must not work.`,
-    plain: `${who} has too few valid acknowledgements left, so it stops working.`,
+    text: say`<fault>${who} has no recent answers from a majority</fault>. It is healthy, but it must not work.`,
+    plain: say`${who} has too few valid acknowledgements left, so it stops working.`,
     assumes: [ackLasts],
     title: `${who} may not work`,
     focus: { ...NO_MESSAGES, also: [{ type: 'Heartbeat', from: who }] },
@@ -107,10 +110,10 @@ function ofWaiting({ who, event, scenario, world, decided }: Occasion): Telling 
 function ofMember({ who, event, past, world, decided }: Occasion): Telling | undefined {
   if (decided(supportNeeded)?.departs) return undefined;
   const before = lastStep('act', past, ({ process, at }) => process === who && at < event.at)?.detail.epoch;
-  const again = before === stateIn(member, world(), who)?.epoch ? ' again' : ' again, as a new member';
+  const again = before === stateIn(member, world(), who)?.epoch ? ' again' : say` again, as a new member`;
   return {
-    text: `<settled>A majority hears ${who}</settled>, counting itself. So it may work${before === undefined ? '' : again}.`,
-    plain: `${who} counts enough acknowledgements, so it may work.`,
+    text: say`<settled>A majority hears ${who}</settled>, counting itself. So it may work${before === undefined ? '' : again}.`,
+    plain: say`${who} counts enough acknowledgements, so it may work.`,
     title: before === undefined ? 'A majority answers' : `${who} is back`,
     focus: { chain: 2, effects: false, settled: { type: 'HeartbeatAck' } },
   };
@@ -121,26 +124,26 @@ function ofObeying({ who, scenario, past, world, decided }: Occasion): Telling |
   if (state === undefined) return undefined;
   const voters = accusersOf(state, state.epoch - 1);
   const title = `${who} obeys`;
-  const plain = `${who} knows of ${count(voters.length, 'vote')} against it, and asks to join again.`;
+  const plain = say`${who} knows of ${count(voters.length, 'vote')} against it, and asks to join again.`;
   if (2 * voters.length <= scenario.processes.length) {
     const news = decided(mustObey)?.facts.declared
-      ? 'it was declared dead'
-      : 'the votes against it leave it no majority';
-    const text = `${who} learns that ${news}. It obeys, and asks to join again.`;
+      ? say`it was declared dead`
+      : say`the votes against it leave it no majority`;
+    const text = say`${who} learns that ${news}. It obeys, and asks to join again.`;
     return { text, plain, title, focus: { chain: 1, effects: false } };
   }
-  const now = `${voters.length} of ${scenario.processes.length} nodes vote it dead`;
+  const now = say`${voters.length} of ${scenario.processes.length} nodes vote it dead`;
   const counted = votesAgainst(who, state.epoch - 1);
   if (hasJustResumed(past, who))
     return {
-      text: `<fault>${who} was paused</fault>, so it sent no heartbeats. It wakes up and hears that <now>${now}</now>. It must obey the majority and stop.`,
+      text: say`<fault>${who} was paused</fault>, so it sent no heartbeats. It wakes up and hears that <now>${now}</now>. It must obey the majority and stop.`,
       title,
       weight: 'key',
       focus: { ...NO_MESSAGES, counted },
       covers: (one) => one.kind === 'pause' && one.process === who,
     };
   return {
-    text: `${who} is alive, but <fault>its heartbeats did not arrive in time</fault>. It hears that <now>${now}</now>, and must obey the majority.`,
+    text: say`${who} is alive, but <fault>its heartbeats did not arrive in time</fault>. It hears that <now>${now}</now>, and must obey the majority.`,
     plain,
     assumes: [votesDead],
     title,
@@ -153,10 +156,10 @@ function ofObeying({ who, scenario, past, world, decided }: Occasion): Telling |
 /** It works although others have declared it dead. */
 function ofZombie({ who, detail: { epoch }, world }: AtStep<Pick<Member, 'epoch'>>): Telling | undefined {
   if (!statesIn(member, world()).some(({ id, dead }) => id !== who && includes(dead, who, epoch))) return undefined;
-  const fault = `${who} still works`;
+  const fault = say`${who} still works`;
   const voters = statusesOf(world()).find(({ process }) => process === who)?.against ?? [];
   return {
-    text: `<fault>${fault}</fault>, although it was declared dead. If another node takes over, two do the same work.`,
+    text: say`<fault>${fault}</fault>, although it was declared dead. If another node takes over, two do the same work.`,
     despite: [supportNeeded],
     title: fault,
     weight: 'harm',

@@ -1,4 +1,5 @@
 /** A majority keeps working, and one vote declares nobody dead. */
+import { say, type Words } from '#say';
 import {
   durationsOnly,
   type Fault,
@@ -19,7 +20,7 @@ export const tolerance: Tolerance = {
   ofFault: (fault, run) => ifHarmless(whyHarmless(fault, run)),
 };
 
-function whyHarmless(fault: Fault, run: FaultedRun): string | undefined {
+function whyHarmless(fault: Fault, run: FaultedRun): Words | undefined {
   const { scenario, trace, hit } = run;
   if (fault.kind === 'trigger') {
     const votes = stepsIn('vote', trace, { process: fault.process }).some(({ at }) => at === fault.at);
@@ -36,7 +37,7 @@ function whyHarmless(fault: Fault, run: FaultedRun): string | undefined {
 }
 
 /** The ends of the link vote against each other, and no such vote is part of a majority. */
-function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: FaultedRun): string | undefined {
+function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: FaultedRun): Words | undefined {
   const hasVote = stepsIn('vote', trace).some(
     ({ at, process, detail }) => at > since && ends.includes(process) && ends.includes(detail.dead),
   );
@@ -45,6 +46,6 @@ function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: 
   );
   const { count } = majorityNeed(scenario.processes);
   return hasVote && !counts
-    ? `One cut link brings only one vote against a node, and it takes ${count} to declare it dead.`
+    ? say`One cut link brings only one vote against a node, and it takes ${count} to declare it dead.`
     : undefined;
 }

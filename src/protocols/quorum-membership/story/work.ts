@@ -1,5 +1,6 @@
 /** The group should keep working. It is made to go on without a minority. */
 
+import { say } from '#say';
 import { listOf, timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -24,7 +25,7 @@ import { actsOfTheDead } from './outcome.ts';
 export function work(world: World, { scenario, trace }: RunSoFar): readonly Work[] {
   const times = stepsIn('act', trace).map(({ at }) => at);
   const last = times.at(-1);
-  const outage = last === undefined ? 'No node does any work.' : `No node works after ${timeText(last)}.`;
+  const outage = last === undefined ? 'No node does any work.' : say`No node works after ${timeText(last)}.`;
   return [
     {
       id: 'work',
@@ -71,7 +72,7 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   if (heard.length >= needed) return undefined;
   const against = state.peers.filter((id) => includes(stateIn(member, world, id)?.votes ?? [], who, state.epoch));
   return {
-    text: `To work, ${who} needs the support of ${needed} nodes, and has ${heard.length === 1 ? 'only its own' : `that of ${heard.length}`}.${against.length > 0 ? ` ${listOf(against)} voted it dead.` : ''}`,
+    text: say`To work, ${who} needs the support of ${needed} nodes, and has ${heard.length === 1 ? 'only its own' : say`that of ${heard.length}`}.${against.length > 0 ? say` ${listOf(against)} voted it dead.` : ''}`,
     needs: state.peers.filter((id) => !heard.includes(id)),
   };
 }

@@ -1,5 +1,6 @@
 /** How a run ended for its readers and writers. */
 
+import { say } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
@@ -24,27 +25,30 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (fault !== undefined)
     return {
       result: 'allowed',
-      text: joined([`<fault>${fault}</fault>.`, risk?.text]),
+      text: joined([say`<fault>${fault}</fault>.`, risk?.text]),
       risk,
       assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
-      plain: `${fault}.`,
+      plain: say`${fault}.`,
     };
   const wiped = wipedWrite(world, run);
   if (wiped !== undefined)
-    return { result: 'allowed', text: `A disk was lost, and no replica has the finished write ${entryText(wiped)}.` };
+    return {
+      result: 'allowed',
+      text: say`A disk was lost, and no replica has the finished write ${entryText(wiped)}.`,
+    };
   const dropped = droppedWrite(world, run);
   if (dropped !== undefined)
-    return { result: 'allowed', text: `No replica has the finished write ${entryText(dropped)}, or a later one.` };
+    return { result: 'allowed', text: say`No replica has the finished write ${entryText(dropped)}, or a later one.` };
   const twins = twinEntries(world);
   if (twins.length > 0)
     return {
       result: 'allowed',
-      text: `The replicas hold ${listOf(twins.map(entryText))} of one writer, and cannot tell which is newer.`,
+      text: say`The replicas hold ${listOf(twins.map(entryText))} of one writer, and cannot tell which is newer.`,
     };
   const { operations } = run.trace;
   if (operations.length === 0) return { result: 'open', text: 'Nobody has read or written.' };
   const behind = behindAmong(replicasOf(run.scenario.processes), world);
-  const rest = behind.length === 0 ? '' : `${listOf(behind)} ${behind.length === 1 ? 'is' : 'are'} still behind.`;
+  const rest = behind.length === 0 ? '' : say`${listOf(behind)} ${behind.length === 1 ? 'is' : 'are'} still behind.`;
   if (!operations.some(({ op, status }) => op === 'read' && status === 'ok'))
     return {
       result: 'fine',
@@ -53,13 +57,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       plain: joined(['Every write finished.', rest]),
       risk,
     };
-  const settled = 'No read missed a finished write';
+  const settled = say`No read missed a finished write`;
   return {
     result: 'fine',
-    text: joined([`Every operation reached its quorum. <settled>${settled}</settled>.`, rest]),
+    text: joined([say`Every operation reached its quorum. <settled>${settled}</settled>.`, rest]),
     assumes: QUORUM_RULES,
-    plain: joined([`Every operation finished. ${settled}.`, rest]),
-    safe: `${settled}.`,
+    plain: joined([say`Every operation finished. ${settled}.`, rest]),
+    safe: say`${settled}.`,
     risk,
   };
 }

@@ -1,4 +1,5 @@
 /** The settings and faults that let a read or a write go wrong. */
+import { say, type Words } from '#say';
 import { type EndedRun, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { client } from '../algorithm/client.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -13,30 +14,30 @@ export function riskIn(world: World, run: EndedRun, harm: string | undefined): R
     return { text: 'Reads do not write back, so a later read can return an older value.', damage: harm };
   const rivals = rivalWriters(run);
   if (options.singleWriter && rivals !== undefined && (harm === undefined || harm === 'lost-write'))
-    return { text: `${rivals}, but each counts versions alone, so a write can be lost.`, damage: 'lost-write' };
+    return { text: say`${rivals}, but each counts versions alone, so a write can be lost.`, damage: 'lost-write' };
   const damage = harm ?? (readsWrittenKey(run) ? 'stale-read' : rivals && 'lost-write');
   if (damage === undefined) return undefined;
-  const effect = damage === 'lost-write' ? 'a write can miss an earlier one' : 'a read can miss a write';
+  const effect = damage === 'lost-write' ? say`a write can miss an earlier one` : say`a read can miss a write`;
   const { readQuorum, writeQuorum } = quorumsOf(setup);
   const sum = readQuorum + writeQuorum;
   // The lab tells the risk of a changed rule.
   if (readQuorum !== setup.readQuorum || writeQuorum !== setup.writeQuorum) return undefined;
   if (sum <= replicas.length)
-    return { text: `R + W = ${sum} is not more than N = ${replicas.length}, so ${effect}.`, damage };
-  if (standIns.length > 0) return { text: `Sloppy quorums need not overlap, so ${effect}.`, damage };
+    return { text: say`R + W = ${sum} is not more than N = ${replicas.length}, so ${effect}.`, damage };
+  if (standIns.length > 0) return { text: say`Sloppy quorums need not overlap, so ${effect}.`, damage };
   const wiped = wipedBeforeRead(run);
   if (damage !== 'stale-read' || sum - wiped.length > replicas.length) return undefined;
-  const who = wiped.length === 1 ? `${wiped[0]} lost its disk` : `${wiped.length} replicas lost their disks`;
-  return { text: `${who}, so a read can miss a write although the quorums overlap.`, damage };
+  const who = wiped.length === 1 ? say`${wiped[0]} lost its disk` : say`${wiped.length} replicas lost their disks`;
+  return { text: say`${who}, so a read can miss a write although the quorums overlap.`, damage };
 }
 
 /** Such as "C1 and C2 both write x". */
-function rivalWriters({ trace }: EndedRun): string | undefined {
+function rivalWriters({ trace }: EndedRun): Words | undefined {
   const writers = new Map<string, string>();
   for (const { process, detail } of stepsIn('begin', trace)) {
     if (detail.op !== 'write') continue;
     const first = writers.get(detail.key) ?? process;
-    if (first !== process) return `${first} and ${process} both write ${detail.key}`;
+    if (first !== process) return say`${first} and ${process} both write ${detail.key}`;
     writers.set(detail.key, process);
   }
   return undefined;

@@ -1,4 +1,5 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -44,14 +45,14 @@ export const tell = narration<typeof messages, typeof steps>({
     write: ofWrite,
     read: ofResult,
     'write-back': ({ who, detail: { entry } }) => ({
-      text: `${who} has found ${entryText(entry)} on too few replicas: a later read could miss it. So ${who} <now>writes it back</now> before returning it.`,
+      text: say`${who} has found ${entryText(entry)} on too few replicas: a later read could miss it. So ${who} <now>writes it back</now> before returning it.`,
       title: `${who} writes back`,
       rule: writesBack,
       weight: 'key',
       focus: { chain: 0, also: [writeOf(entry), replyWith(entry, who)], settled: { type: 'Value' } },
     }),
     hint: ({ who, detail: { hint, entry } }) => ({
-      text: `The client timed out waiting for ${hint}. ${who} keeps ${entryText(entry)} in its place, with a hint.`,
+      text: say`The client timed out waiting for ${hint}. ${who} keeps ${entryText(entry)} in its place, with a hint.`,
       title: 'A stand-in helps',
       weight: 'key',
       focus: { chain: 1 },
@@ -69,11 +70,11 @@ export const tell = narration<typeof messages, typeof steps>({
     respond: ofResponse,
     step({ who, event }) {
       if (event.name !== 'give-up') return undefined;
-      const text = `${who} gives up: too few answers have arrived.`;
+      const text = say`${who} gives up: too few answers have arrived.`;
       return {
         text,
         assumes: QUORUM_RULES,
-        plain: `${who} gives up.`,
+        plain: say`${who} gives up.`,
         title: `${who} gives up`,
         weight: 'key',
         focus: { chain: 0, effects: false },
@@ -88,8 +89,8 @@ function afterPrevious({ who, past, event }: Occasion, next: Telling | undefined
     stepsIn(name, past, { process: who, since: event.at, latest: 1 }).find(({ at }) => at === event.at)?.detail;
   const [write, read] = [endedNow('write'), endedNow('read')];
   const ended = write
-    ? `${who}’s write of ${entryText(write.entry)} is done.`
-    : read && `${who} has read ${entryText(read.entry)}.`;
+    ? say`${who}’s write of ${entryText(write.entry)} is done.`
+    : read && say`${who} has read ${entryText(read.entry)}.`;
   return next && { ...next, text: joined([ended, next.text]) };
 }
 
@@ -108,29 +109,32 @@ function ofBegin({ who, detail: { op, key }, world }: AtStep<Detail<'begin'>>): 
   const setup = stateIn(client, world(), who)?.setup;
   const focus = { chain: 0 };
   if (op === 'read') {
-    const text = `${who} <now>asks every replica for ${key}</now>, and waits for ${setup && neededText(setup, 'R')} of them.`;
+    const text = say`${who} <now>asks every replica for ${key}</now>, and waits for ${setup && neededText(setup, 'R')} of them.`;
     return { text, title: `${who} reads ${key}`, focus };
   }
   if (setup?.options.singleWriter) return undefined;
-  return { text: `Before writing, ${who} asks for the newest version of ${key}.`, title: `${who} reads first`, focus };
+  return {
+    text: say`Before writing, ${who} asks for the newest version of ${key}.`,
+    title: `${who} reads first`,
+    focus,
+  };
 }
 
 function ofVersion({ who, detail: { entry }, past, world, decided }: AtStep<Detail<'version'>>): Telling {
-  const now = `sends ${entryText(entry)} to every replica`;
+  const now = say`sends ${entryText(entry)} to every replica`;
   const title = `${who} sends v${entry.version}`;
   const { highestVersion = 0, myVersion = 0 } = decided(nextVersion)?.facts ?? {};
   if (highestVersion <= Math.max(0, myVersion)) {
     const setup = stateIn(client, world(), who)?.setup;
-    const text = `${who} <now>${now}</now>, and waits for ${setup && neededText(setup, 'W')} of them.`;
+    const text = say`${who} <now>${now}</now>, and waits for ${setup && neededText(setup, 'W')} of them.`;
     return { text, title, despite: [nextVersion, ...QUORUM_RULES], focus: { chain: 0 } };
   }
-  const settled = `the newest version is v${highestVersion}`;
   const since = lastStep('begin', past, ({ process }) => process === who)?.at;
   return {
-    text: `Before writing, ${who} asked a quorum: <settled>${settled}</settled>, by another writer. So ${who} <now>${now}</now>.`,
+    text: say`Before writing, ${who} asked a quorum: <settled>the newest version is v${highestVersion}</settled>, by another writer. So ${who} <now>${now}</now>.`,
     title,
     assumes: [...QUORUM_RULES, ...VERSION_RULES],
-    plain: `The highest version in the answers is v${highestVersion}. ${who} ${now}.`,
+    plain: say`The highest version in the answers is v${highestVersion}. ${who} ${now}.`,
     rule: nextVersion,
     weight: 'key',
     focus: { chain: 0, counted: { type: 'Value', since }, settled: { type: 'Value' } },
@@ -143,20 +147,20 @@ function ofStore({ who, detail: { entry, by }, decided }: AtStep<Detail<'store'>
   const decision = by === 'anti-entropy' ? undefined : decided(replaces);
   if (decision?.departs)
     return {
-      text: `<now>${now}</now> reaches ${who} late. ${who} keeps it instead of its newer value (v${decision.facts.myVersion}).`,
+      text: say`<now>${now}</now> reaches ${who} late. ${who} keeps it instead of its newer value (v${decision.facts.myVersion}).`,
       title: 'Old replaces new',
       rule: replaces,
       weight: 'key',
       focus: { chain: 1, effects: false },
     };
-  const routes: Readonly<Record<Route, readonly [title: string, text: string]>> = {
-    write: ['A replica stores it', `${who} stores <now>${now}</now> and acknowledges it.`],
+  const routes: Readonly<Record<Route, readonly [title: string, text: Words]>> = {
+    write: ['A replica stores it', say`${who} stores <now>${now}</now> and acknowledges it.`],
     repair: [
       'Read repair',
-      `Read repair: ${who} was behind when it answered. So the reader sends it the newer <now>${now}</now>.`,
+      say`Read repair: ${who} was behind when it answered. So the reader sends it the newer <now>${now}</now>.`,
     ],
-    handoff: ['Hinted handoff', `Hinted handoff: ${who} gets <now>${now}</now>, which a stand-in kept for it.`],
-    'anti-entropy': ['Anti-entropy', `Anti-entropy: ${who} gets <now>${now}</now> from another replica.`],
+    handoff: ['Hinted handoff', say`Hinted handoff: ${who} gets <now>${now}</now>, which a stand-in kept for it.`],
+    'anti-entropy': ['Anti-entropy', say`Anti-entropy: ${who} gets <now>${now}</now> from another replica.`],
   };
   const [title, text] = routes[by];
   const weight = by === 'write' ? 'detail' : 'key';
@@ -175,7 +179,7 @@ function ofLateWrite({ who, payload: { entry }, decided }: AtArrival<Detail<'ver
   const isCopy = facts?.myVersion === entry.version && facts.myTag?.process === entry.writer;
   if (result !== false || isCopy) return undefined;
   return {
-    text: `${who} <now>ignores ${entryText(entry)}</now>, because it already has a newer value (v${facts?.myVersion}).`,
+    text: say`${who} <now>ignores ${entryText(entry)}</now>, because it already has a newer value (v${facts?.myVersion}).`,
     title: 'An older write is ignored',
     assumes: VERSION_RULES,
     rule: replaces,
@@ -191,7 +195,7 @@ function ofTimeout(at: AtEvent<'timer'>): Telling | undefined {
   return {
     text,
     assumes: wait.assumes,
-    plain: `${wait.plain} It asks again.`,
+    plain: say`${wait.plain} It asks again.`,
     despite: QUORUM_RULES,
     title: `${who} has no quorum`,
     focus: { chain: 0 },
@@ -203,9 +207,9 @@ function ofWrite({ who, detail, past, world }: AtResult<'write'>): Telling {
   const done: Telling = {
     text: joined([
       detail.quorum.some(isStandIn)
-        ? `<settled>${who}’s write is done</settled>, but only because a stand-in counts toward W.`
-        : `<settled>${who}’s write is done</settled>: ${listOf(detail.quorum)} acknowledged ${entryText(detail.entry)}.`,
-      missed.length > 0 && `${listOf(missed)} missed it.`,
+        ? say`<settled>${who}’s write is done</settled>, but only because a stand-in counts toward W.`
+        : say`<settled>${who}’s write is done</settled>: ${listOf(detail.quorum)} acknowledged ${entryText(detail.entry)}.`,
+      missed.length > 0 && say`${listOf(missed)} missed it.`,
     ]),
     weight: missed.length > 0 ? 'key' : 'turn',
     title: `v${detail.entry.version} is written`,
@@ -224,12 +228,11 @@ function ofWrite({ who, detail, past, world }: AtResult<'write'>): Telling {
   if (hasSameTag(written, detail.entry))
     return {
       ...done,
-      text: `${done.text} The earlier write ${entryText(written)} has the same version.`,
+      text: say`${done.text} The earlier write ${entryText(written)} has the same version.`,
       weight: 'key',
     };
   if (!isNewer(written, detail.entry)) return done;
-  const fault = `${who}’s write is lost`;
-  const text = `<fault>${fault}</fault>, although it is acknowledged: ${entryText(detail.entry)} counts as older than the earlier write ${entryText(written)}.`;
+  const text = say`<fault>${who}’s write is lost</fault>, although it is acknowledged: ${entryText(detail.entry)} counts as older than the earlier write ${entryText(written)}.`;
   return {
     ...done,
     text,
@@ -250,13 +253,13 @@ function ofRead(at: AtResult<'read'>): Telling {
   const counted = { type: 'Value', from: quorum };
   const also = written === null ? [] : [writeOf(written)];
   const focus = { chain: 0, effects: false, counted, key: 'Value', settled: { type: 'Write' } };
-  const now = `${who} reads ${entryText(result)}`;
+  const now = say`${who} reads ${entryText(result)}`;
   const isUnanimous = !answers.some(({ entry }) => isNewer(result, entry));
-  const got = `<now>${now}</now>${isUnanimous ? ` from ${listOf(quorum)}` : ''}`;
+  const got = say`<now>${now}</now>${isUnanimous ? say` from ${listOf(quorum)}` : ''}`;
   if (write && isNewer(written, result)) {
     const [why, rule] = whyStale(write.detail.quorum, at);
     const text = joined([
-      `<fault>${now}</fault>, although <settled>the write of ${entryText(written)} is done</settled>.`,
+      say`<fault>${now}</fault>, although <settled>the write of ${entryText(written)} is done</settled>.`,
       why,
     ]);
     return {
@@ -269,11 +272,11 @@ function ofRead(at: AtResult<'read'>): Telling {
   }
   if (read?.detail.entry && isNewer(read.detail.entry, result)) {
     const { entry } = read.detail;
-    const settled = `${read.process} has already read ${entryText(entry)}`;
+    const settled = say`${read.process} has already read ${entryText(entry)}`;
     const senders = read.detail.answers.map(({ from }) => from);
     const reply = { type: 'Value', from: senders, to: read.process, until: read.at };
     return {
-      text: `<settled>${settled}</settled>, yet <fault>${now}</fault>: ${listOf(quorum)} did not have the new value. Reads go back in time.`,
+      text: say`<settled>${settled}</settled>, yet <fault>${now}</fault>: ${listOf(quorum)} did not have the new value. Reads go back in time.`,
       title: 'New, then old',
       weight: 'harm',
       focus: { ...focus, also: [writeOf(entry), reply], settled: reply, fault: { ...counted, to: who } },
@@ -281,24 +284,24 @@ function ofRead(at: AtResult<'read'>): Telling {
   }
   const title = `${who} gets ${result === null ? 'nothing' : `v${result.version}`}`;
   const abandoned = result && tellAbandoned(result, past);
-  if (abandoned) return { text: `${got}. ${abandoned}`, title, weight: 'key', focus };
+  if (abandoned) return { text: say`${got}. ${abandoned}`, title, weight: 'key', focus };
   const overlap = tellOverlap(who, at.detail, past);
-  if (overlap) return { text: `${got}. ${overlap}`, title: 'A read during a write', weight: 'key', focus };
-  if (isUnanimous) return { text: `${got}.`, title, focus };
+  if (overlap) return { text: say`${got}. ${overlap}`, title: 'A read during a write', weight: 'key', focus };
+  if (isUnanimous) return { text: say`${got}.`, title, focus };
   const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world(), who)?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
   const mustMeet = readQuorum + writeQuorum > replicas && replicas === scenario.processes.length;
   if (!mustMeet || written === null || isNewer(result, written))
     return {
-      text: `The answers differ. The highest version wins, so <now>${now}</now>.`,
+      text: say`The answers differ. The highest version wins, so <now>${now}</now>.`,
       rule: prefersAnswer,
       title,
       focus,
     };
-  const settled = `${written.writer} has acks from ${writeQuorum} of ${replicas} replicas`;
-  const asked = `${who} reads ${readQuorum} of ${replicas}`;
+  const settled = say`${written.writer} has acks from ${writeQuorum} of ${replicas} replicas`;
+  const asked = say`${who} reads ${readQuorum} of ${replicas}`;
   return {
-    text: `<settled>${settled}</settled> and <now>${asked}</now>. Since ${writeQuorum}+${readQuorum}>${replicas}, the two sets overlap, and ${who} finds ${entryText(result)}.`,
+    text: say`<settled>${settled}</settled> and <now>${asked}</now>. Since ${writeQuorum}+${readQuorum}>${replicas}, the two sets overlap, and ${who} finds ${entryText(result)}.`,
     title,
     weight: 'key',
     assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
@@ -310,32 +313,32 @@ function ofRead(at: AtResult<'read'>): Telling {
 function whyStale(
   written: readonly ProcessId[],
   { detail: { key, answers }, scenario, past }: AtResult<'read'>,
-): readonly [text?: string, rule?: Telling['rule']] {
+): readonly [text?: Words, rule?: Telling['rule']] {
   const shared = answers.find(({ from }) => written.includes(from));
   if (shared !== undefined) {
     const lost = lostEntry(past, shared.from, key, shared.entry);
     return lost
-      ? [`${shared.from} is in both quorums, but ${lossText(lost)}.`, lost.isOverwritten ? replaces : undefined]
+      ? [say`${shared.from} is in both quorums, but ${lossText(lost)}.`, lost.isOverwritten ? replaces : undefined]
       : [];
   }
   if ([...written, ...answers.map(({ from }) => from)].some(isStandIn))
     return ['A stand-in counted in place of a replica, so the two quorums do not overlap.'];
-  const sizes = `${written.length} and ${answers.length} among ${replicasOf(scenario.processes).length} replicas`;
-  return [`Quorums of ${sizes} are too small: they need not overlap.`, hasEnoughAnswers];
+  const sizes = say`${written.length} and ${answers.length} among ${replicasOf(scenario.processes).length} replicas`;
+  return [say`Quorums of ${sizes} are too small: they need not overlap.`, hasEnoughAnswers];
 }
 
 function ofDifference({ who, detail: { peer, nodes } }: AtStep<Detail<'differ'>>): Telling {
   if (nodes.includes(ROOT)) {
-    const text = `The root hashes of ${peer} and ${who} differ. ${who} sends those of the two halves.`;
+    const text = say`The root hashes of ${peer} and ${who} differ. ${who} sends those of the two halves.`;
     return { text, title: 'The roots differ' };
   }
   if (nodes.every(isLeaf)) {
-    const text = `${peer} and ${who} follow the hashes that differ, from the root down to ${nodes.length === 1 ? 'one leaf' : `${nodes.length} leaves`}. They exchange only the keys there, not all their data.`;
+    const text = say`${peer} and ${who} follow the hashes that differ, from the root down to ${nodes.length === 1 ? 'one leaf' : say`${nodes.length} leaves`}. They exchange only the keys there, not all their data.`;
     return { text, title: 'A leaf differs' };
   }
   if (nodes.length > 1)
-    return { text: `Both halves differ. ${who} sends all leaf hashes.`, title: 'Both halves differ' };
-  const text = `One half is equal and needs no more work. ${who} sends the leaf hashes of the other half.`;
+    return { text: say`Both halves differ. ${who} sends all leaf hashes.`, title: 'Both halves differ' };
+  const text = say`One half is equal and needs no more work. ${who} sends the leaf hashes of the other half.`;
   return { text, title: 'A half differs' };
 }
 

@@ -1,4 +1,5 @@
 /** The work of the store, and the answers that a client still needs. */
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -32,10 +33,10 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 
 /** An operation can get answers and still lack its quorum, so it is not told as unanswered. */
 function withoutQuorum(work: Work): Work {
-  const tell = (tally: Tally): string => {
+  const tell = (tally: Tally): Words => {
     const { planned, done } = tally;
     if (done === planned) return work.tell(tally);
-    return `${planned === 1 ? `The ${work.id}` : `${planned - done} of ${planned} ${work.id}s`} did not finish.`;
+    return say`${planned === 1 ? say`The ${work.id}` : say`${planned - done} of ${planned} ${work.id}s`} did not finish.`;
   };
   return { ...work, tell };
 }
@@ -45,7 +46,7 @@ function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undef
   const [first, ...more] = statesIn(replica, world)[0]?.options.antiEntropy ? behindAmong(running, world) : [];
   if (first === undefined) return undefined;
   return {
-    text: `Anti-entropy has not brought ${listOf([first, ...more])} up to date.`,
+    text: say`Anti-entropy has not brought ${listOf([first, ...more])} up to date.`,
     reason: tellObstacles(world, first, running),
   };
 }
@@ -68,16 +69,16 @@ export function behindAmong(ids: readonly ProcessId[], world: World): readonly P
 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const owners = [...new Set(stateIn(standIn, world, process)?.hints.map(({ hint }) => hint))];
-  if (owners.length > 0) return { text: `${process} waits to hand data over to ${listOf(owners)}.`, needs: owners };
+  if (owners.length > 0) return { text: say`${process} waits to hand data over to ${listOf(owners)}.`, needs: owners };
   const state = stateIn(client, world, process);
   if (!state?.round) return undefined;
   const { setup, round } = state;
   const needed = round.entry === null ? neededText(setup, 'R', 'answer') : neededText(setup, 'W', 'ack');
   const needs = [...setup.replicas, ...setup.standIns].filter((id) => !round.heard.includes(id));
   return {
-    text: `${process} needs ${needed} and has ${round.heard.length}.`,
+    text: say`${process} needs ${needed} and has ${round.heard.length}.`,
     assumes: [replyCounts],
-    plain: `${process} needs ${needed} and has counted ${round.heard.length}.`,
+    plain: say`${process} needs ${needed} and has counted ${round.heard.length}.`,
     needs,
   };
 }
@@ -101,5 +102,5 @@ function outageOf(world: World): Outage | undefined {
   const most = Math.max(...clients.map(({ setup }) => inReach(world, setup.id, all).length));
   if (most >= Math.max(readQuorum, writeQuorum)) return undefined;
   const which = most >= readQuorum ? 'write ' : most >= writeQuorum ? 'read ' : '';
-  return { text: `No client can reach a ${which}quorum.`, reason: tellObstacles(world, id, all) };
+  return { text: say`No client can reach a ${which}quorum.`, reason: tellObstacles(world, id, all) };
 }

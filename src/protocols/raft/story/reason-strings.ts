@@ -1,47 +1,48 @@
 /** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
+import { say } from '#say';
 
-export const asksInVain = (process: string) => `${process} times out and asks whether it would be elected.`;
+export const asksInVain = (process: string) => say`${process} times out and asks whether it would be elected.`;
 
 export const missesCutLeader = (process: string, leader: string, term: number) =>
-  `${process} cannot hear the leader ${leader} over the cut link. It times out and <now>asks for votes</now> in term ${term}.`;
+  say`${process} cannot hear the leader ${leader} over the cut link. It times out and <now>asks for votes</now> in term ${term}.`;
 export const deposesInTurn = (process: string, leader: string) =>
-  `${leader} has replaced ${process} as leader, but the cut link stops its heartbeats to ${process}. So ${process} times out, and tries to depose ${leader} in turn.`;
+  say`${leader} has replaced ${process} as leader, but the cut link stops its heartbeats to ${process}. So ${process} times out, and tries to depose ${leader} in turn.`;
 export const missesPausedLeader = (process: string, leader: string, term: number) =>
-  `${process} hears nothing from the paused leader ${leader}. It times out and <now>asks for votes</now> in term ${term}.`;
+  say`${process} hears nothing from the paused leader ${leader}. It times out and <now>asks for votes</now> in term ${term}.`;
 export const asksAnother = (client: string, server: string) =>
-  `${client} asks ${server}, gets no answer, and must wait for its timeout before it asks another server.`;
+  say`${client} asks ${server}, gets no answer, and must wait for its timeout before it asks another server.`;
 
-export const askedCrashed = (server: string) => `It had asked ${server}, which is down.`;
-export const askedPaused = (server: string) => `It had asked ${server}, which is paused.`;
-export const askedCutOff = (server: string) => `It had asked ${server}, but their link is cut.`;
-export const askedLeaderless = (server: string) => `It had asked ${server}, which knew of no leader.`;
+export const askedCrashed = (server: string) => say`It had asked ${server}, which is down.`;
+export const askedPaused = (server: string) => say`It had asked ${server}, which is paused.`;
+export const askedCutOff = (server: string) => say`It had asked ${server}, but their link is cut.`;
+export const askedLeaderless = (server: string) => say`It had asked ${server}, which knew of no leader.`;
 
 export const needsSlowServer = (slow: string) =>
-  `So every majority now needs the slow ${slow}, and each commit waits for it.`;
+  say`So every majority now needs the slow ${slow}, and each commit waits for it.`;
 export const titleSlowCommit = 'A slow majority';
 export const isDeposedBy = (process: string, old: number, term: number, sender: string) =>
-  `${process} was the leader of term ${old}. It hears of the newer term ${term} from ${sender}, and steps down.`;
+  say`${process} was the leader of term ${old}. It hears of the newer term ${term} from ${sender}, and steps down.`;
 export const bringsRaisedTerm = (sender: string, term: number, process: string) =>
-  `${sender} has raised its term to ${term} by asking for votes in vain. Its reply brings that term to the leader ${process}, which must step down.`;
+  say`${sender} has raised its term to ${term} by asking for votes in vain. Its reply brings that term to the leader ${process}, which must step down.`;
 export const preVotePrevents = 'PreVote prevents this.';
 export const titleLearnerAway = 'A learner is out of reach';
 export const hasAllCommitted = 'Its log has every committed entry.';
 
 export const readsMayBeOld = (mode: string) =>
-  `With reads=${mode}, a server answers without asking a majority, so a read can return an old value.`;
+  say`With reads=${mode}, a server answers without asking a majority, so a read can return an old value.`;
 export const leaseMayOutlast =
   'The clocks drift more than the lease allows for, so a replaced leader can answer a read with an old value.';
 export const diskIsNeeded = (process: string) =>
-  `${process} lost its disk, so it can vote twice in one term, or forget an entry that it has confirmed.`;
+  say`${process} lost its disk, so it can vote twice in one term, or forget an entry that it has confirmed.`;
 
 export const majorityGoesOn = (leader: string) =>
-  `${leader} stays leader and keeps committing: it needs answers only from a majority.`;
+  say`${leader} stays leader and keeps committing: it needs answers only from a majority.`;
 export const skipsSlowServer = (process: string) =>
-  `The leader commits as soon as a majority has answered, so it need not wait for ${process}.`;
+  say`The leader commits as soon as a majority has answered, so it need not wait for ${process}.`;
 export const heartbeatIsSpare = (process: string, time: string) =>
-  `The leader still reaches ${process} at ${time}, before its election timeout, so ${process} starts no election.`;
+  say`The leader still reaches ${process} at ${time}, before its election timeout, so ${process} starts no election.`;
 export const winsWithoutVote = (process: string, voter: string) =>
-  `${process} wins without the vote of ${voter}: a majority is enough.`;
+  say`${process} wins without the vote of ${voter}: a majority is enough.`;
 export const oneVotePerTerm = 'A server votes for only one candidate in a term, however often it is asked.';
 export const countsVoterOnce = 'A candidate counts each voter only once.';
 export const keepsKnownEntries = 'Each entry has a fixed index in the log, so a follower never appends it twice.';
@@ -50,8 +51,8 @@ export const appliesRequestOnce =
   'The servers remember each client’s last request, so a repeated write takes effect only once.';
 export const earlyHeartbeat = 'A leader may send heartbeats at any time. They restart the followers’ election timers.';
 export const onlyLeaderWrites = (leader: string, client: string) =>
-  `Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;
+  say`Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;
 
 export const stillLeadsTerm = (process: string, leader: string, term: number) =>
-  `${process} cannot hear the new leader ${leader}. It still thinks that it leads term ${term}.`;
+  say`${process} cannot hear the new leader ${leader}. It still thinks that it leads term ${term}.`;
 export const commitsNothing = 'Without a majority it can commit nothing new.';

@@ -1,5 +1,6 @@
 /** A slow follower delays no commit, until the leader has no majority without it. */
-import { joined, untagged } from '../../../core/base/words.ts';
+import { uncoloured } from '#say';
+import { joined } from '../../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -35,7 +36,7 @@ export function tellSlowMajority(
     text: joined([
       tellObstacles(world(), who, others),
       reasons.needsSlowServer(slow),
-      untagged(strings.isCommitted(index, holders, holders.length + others.length, who)),
+      uncoloured(strings.isCommitted(index, holders, holders.length + others.length, who)),
     ]),
     title: reasons.titleSlowCommit,
     weight: 'key',

@@ -1,4 +1,5 @@
 /** The sentences about what clients get. */
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -31,7 +32,7 @@ export function ofRetry(at: Occasion): Telling | undefined {
 }
 
 /** What is wrong with the server that the client had asked before this retry. */
-function whyUnanswered({ who, event, past, world }: Occasion): string | undefined {
+function whyUnanswered({ who, event, past, world }: Occasion): Words | undefined {
   const before = past.prefix(event.id);
   const request = lastSent('Request', before, ({ from }) => from === who);
   if (request === undefined) return undefined;
@@ -53,7 +54,7 @@ export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
   const reply = past.cause(past.cause(event.id));
   const served = howServed(at, reply);
   const text = missed
-    ? strings.readsStale(who, `<fault>${seen}</fault>`, `${missed.key}=${missed.value}`)
+    ? strings.readsStale(who, say`<fault>${seen}</fault>`, `${missed.key}=${missed.value}`)
     : strings.reads(who, seen);
   return {
     text: joined([text, served?.text]),
@@ -75,7 +76,7 @@ export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
 function howServed(
   { past, world, scenario }: Occasion,
   reply: EventId,
-): { text: string; sends?: readonly EventId[] } | undefined {
+): { text: Words; sends?: readonly EventId[] } | undefined {
   const serve = stepAt(past, reply - 1);
   if (serve?.name !== 'serve') return undefined;
   const server = serve.process;

@@ -1,5 +1,6 @@
 /** The sentences about candidates and votes. */
 
+import { fromTrace, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -38,7 +39,7 @@ import * as reasons from './reason-strings.ts';
 export const NO_CHAIN = { chain: 0, effects: false };
 
 /** Says that the server is not in touch with a majority, and who is down; undefined if it is. */
-export function minorityOf({ who, scenario, world }: Occasion): string | undefined {
+export function minorityOf({ who, scenario, world }: Occasion): Words | undefined {
   const wait = scenario.faults.length > 0 ? lackOfMajority(clusterOf(world()), who) : undefined;
   if (wait === undefined) return undefined;
   const { text, needs = [] } = wait;
@@ -161,7 +162,7 @@ export function ofSecondVote({ who, past, detail: { term, candidate } }: AtStep<
   return {
     text: strings.forgetsVote(who, first.candidate, candidate),
     assumes: [isLaterTerm, isFreeToVote],
-    plain: strings.votedTwice(who, first.candidate, candidate, term),
+    plain: fromTrace(strings.votedTwice(who, first.candidate, candidate, term)),
     title: strings.titleVotes(who),
     rule: isFreeToVote,
     weight: 'harm',

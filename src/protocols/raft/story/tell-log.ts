@@ -1,5 +1,6 @@
 /** The sentences about entries: appended, committed and replaced. */
 
+import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -58,7 +59,7 @@ export function firstCommit(past: Trace, index: number): FocusSpec['notes'] {
 }
 
 /** If a leader has appended this request before: whether this is the client's retry, or was overtaken by it. */
-function tellRepeated({ past, event }: Occasion, value: string): string | undefined {
+function tellRepeated({ past, event }: Occasion, value: string): Words | undefined {
   const commandAt = (step: EventId) =>
     past.cause(step) < 0 ? undefined : payloadAt('Request', past, past.cause(step));
   const command = commandAt(event.id);
@@ -83,7 +84,7 @@ export function ofAppend(at: AtStep<Entered>): Telling | undefined {
   const focus = { chain: 1, key: 'AppendEntries' };
   if (!needsMajority(serverIn(world(), who), 'copies'))
     return {
-      text: `${strings.appends(who, value, detail.index, detail.term)}.`,
+      text: say`${strings.appends(who, value, detail.index, detail.term)}.`,
       title: strings.titleAppends(who),
       focus,
     };
@@ -218,7 +219,7 @@ function isBesideChange({ change, log }: RaftContext, index: number): boolean {
 }
 
 /** A no-op brings along the last write that the leader did not know to be committed. */
-function tellNoOp({ who, past }: Occasion, { log, term }: RaftContext, index: number): string | undefined {
+function tellNoOp({ who, past }: Occasion, { log, term }: RaftContext, index: number): Words | undefined {
   const known = stepsIn('commit', past, { process: who, latest: 2 }).at(-2)?.detail.index ?? 0;
   const entries = entriesBetween(log, Math.max(known, compactedIndex(log)) + 1, index);
   const last = entries.at(-1);

@@ -1,5 +1,6 @@
 /** The sentences about requests to change the cluster: carried out, needless or refused. */
 
+import type { Words } from '#say';
 import { areDown } from '#strings/work.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
@@ -69,7 +70,7 @@ export function ofRefusedTransfer({ who, past, event }: AtEvent<'send'>): Tellin
 }
 
 /** Why a change was answered with `false`. */
-export function refusalReason({ input, operation }: OperationJob, trace: Trace): string | undefined {
+export function refusalReason({ input, operation }: OperationJob, trace: Trace): Words | undefined {
   const value = `${REFUSAL}${input.op} ${Object.values(input.args ?? {})
     .flat()
     .join(',')}`;
@@ -84,7 +85,7 @@ export function refusalReason({ input, operation }: OperationJob, trace: Trace):
 }
 
 /** A change is refused on arrival if it leaves too few voters, and else at the end of a round of catching up. */
-function whyRefused(past: Trace, append: EventId): string | undefined {
+function whyRefused(past: Trace, append: EventId): Words | undefined {
   if (past.kind(past.cause(append)) !== 'timer') return strings.tooFewVoters(FEWEST_VOTERS);
   const leader: ProcessId | undefined = past.lanes[past.lane(append)];
   const start = lastStep('catch-up', past, ({ id, process }) => id < append && process === leader);

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
 
+import { say } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -69,7 +70,7 @@ export const tell = narration<typeof messages, typeof steps>({
 });
 
 function plainly(clause: string, title: string): Telling {
-  return { text: `${clause}.`, title, focus: { chain: 1 } };
+  return { text: say`${clause}.`, title, focus: { chain: 1 } };
 }
 
 /** In a run about reads the picture shows no logs, so only harm to a log is a turn. */
@@ -87,7 +88,7 @@ function ofStepDown({ who, detail, event, world }: AtStep<{ readonly reason: str
     where: (reply: AppendEntriesReply) => reply.match >= commitIndex,
   };
   return {
-    text: joined([`${why}.`, strings.othersMayElect]),
+    text: joined([say`${why}.`, strings.othersMayElect]),
     title: strings.titleStepsDown(who),
     weight: 'key',
     focus: { chain: 0, effects: false, counted },

@@ -1,4 +1,5 @@
 /** A majority is enough, no message counts twice, and only leases depend on the rate of a clock. */
+import type { Words } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
@@ -50,7 +51,7 @@ function electionsIn(trace: Trace) {
 }
 
 /** A cut keeps a client's write from the leader, which stays in office. */
-function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly EventId[]): string | undefined {
+function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly EventId[]): Words | undefined {
   if (fault.kind !== 'cut') return undefined;
   const send = hit.find((id) => payloadAt('Request', trace, id)?.op === 'write');
   if (send === undefined) return undefined;
@@ -66,7 +67,7 @@ function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly Even
 }
 
 /** The fault silences a server that never leads, and a client that has asked it goes on to another. */
-function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): string | undefined {
+function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): Words | undefined {
   if (!silences(fault)) return undefined;
   const { process, at, until = Infinity } = fault;
   if (
@@ -87,7 +88,7 @@ function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readon
   return goesOn ? reasons.asksAnother(trace.lanes[trace.from(asked)] ?? '', process) : undefined;
 }
 
-function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
+function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): Words | undefined {
   const single = second === undefined ? send : undefined;
   switch (fault.kind) {
     case 'duplicate':
@@ -154,7 +155,7 @@ function ofCopy({ scenario: { flaws }, trace }: RunSoFar, send: EventId): string
 }
 
 /** The message is missing for `length`. */
-function ofMissing(trace: Trace, send: EventId, length: number): string | undefined {
+function ofMissing(trace: Trace, send: EventId, length: number): Words | undefined {
   const from = trace.lanes[trace.from(send)] ?? '';
   const to = trace.lanes[trace.to(send)] ?? '';
   const sentAt = trace.at(send);

@@ -1,5 +1,6 @@
 /** What a Raft cluster is for, how well it did, and what its processes wait for. */
 
+import { say } from '#say';
 import { lastLeader, nobody, waitsForAnswer } from '#strings/common-cluster.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
@@ -123,7 +124,7 @@ function waitInCluster(process: ProcessId, world: World, { scenario, trace }: Ru
     if (index === commitIndex)
       return learners.length > 0
         ? {
-            text: joined([`${strings.catchesUp(id, learners)}.`, strings.learnerHasNoVote]),
+            text: joined([say`${strings.catchesUp(id, learners)}.`, strings.learnerHasNoVote]),
             assumes: [isCaughtUp],
             needs: learners,
           }

@@ -1,4 +1,5 @@
 /** Whether the overload has passed, judged by the last second of the run. */
+import { say, type Words } from '#say';
 import { count, lengthText } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -28,14 +29,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const isOverloaded = withStatus(world, 'up', ['port']).length > 0 && isQueueLong(world);
   if (isOverloaded && done === 0 && retries > 0 && begun + retries > capacityOf(world)) {
     const trigger = surgePhase(world, 0) === 'over' ? 'surge' : outagesOf(trace, 'port', world.at).at(-1)?.kind;
-    const fault = 'retries keep the server overloaded';
-    const text = `${trigger ? `The ${trigger} is over, but` : 'Now'} <fault>${fault}</fault>. Requests wait longer than the timeout. ${NONE_IN_TIME}`;
+    const text = say`${trigger ? say`The ${trigger} is over, but` : 'Now'} <fault>retries keep the server overloaded</fault>. Requests wait longer than the timeout. ${NONE_IN_TIME}`;
     return { ...HARM, title: 'Still overloaded', text };
   }
   if (isBroken) return undefined;
   if (done + late > 0 && late + drops > 0) {
-    const dropped = drops > 0 ? `, and the queue dropped ${count(drops, 'request')}` : '';
-    const text = `In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late${dropped}.`;
+    const dropped = drops > 0 ? say`, and the queue dropped ${count(drops, 'request')}` : '';
+    const text = say`In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late${dropped}.`;
     return { ...HARM, title: 'Requests still fail', text };
   }
   const givenUp = stepsIn('give-up', trace).length;
@@ -43,20 +43,20 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     return {
       ...HARM,
       title: 'Requests were given up',
-      text: `The senders gave up ${count(givenUp, 'request')}, because even the last try got no reply in time.`,
+      text: say`The senders gave up ${count(givenUp, 'request')}, because even the last try got no reply in time.`,
     };
   if (done === 0) return { result: 'open', text: 'No reply has arrived in the last second of the run.' };
-  const settled = 'every reply comes in time';
+  const settled = say`every reply comes in time`;
   const fine = { result: 'fine', isKey: true, risk: riskIn(world) } as const;
   return lastStep('retry', trace)
     ? {
         ...fine,
         title: 'Recovered',
-        text: `${reliefOf(world, run)} At the end, <settled>${settled}</settled>.`,
+        text: say`${reliefOf(world, run)} At the end, <settled>${settled}</settled>.`,
         assumes: [hasRoom, nextBackOff],
-        plain: `Some requests were retried. At the end, ${settled}.`,
+        plain: say`Some requests were retried. At the end, ${settled}.`,
       }
-    : { ...fine, title: 'No retries', text: `No request was retried, and <settled>${settled}</settled>.` };
+    : { ...fine, title: 'No retries', text: say`No request was retried, and <settled>${settled}</settled>.` };
 }
 
 function ofBrokenQueue(world: World, { trace }: EndedRun): Telling | undefined {
@@ -64,9 +64,9 @@ function ofBrokenQueue(world: World, { trace }: EndedRun): Telling | undefined {
   const wait = queue.length * service;
   const isLate = statesIn(sender, world).every(({ options }) => wait > options.timeout);
   if (queue.length > capacity && isLate && withStatus(world, 'up', ['port']).length > 0) {
-    const fault = `must wait ${lengthText(wait)}`;
-    const text = `The queue has no limit, so it drops nothing and grows. A request now <fault>${fault}</fault>, which is longer than its timeout.`;
-    const plain = `The queue holds more than its capacity. A request now ${fault}, which is longer than its timeout.`;
+    const fault = say`must wait ${lengthText(wait)}`;
+    const text = say`The queue has no limit, so it drops nothing and grows. A request now <fault>${fault}</fault>, which is longer than its timeout.`;
+    const plain = say`The queue holds more than its capacity. A request now ${fault}, which is longer than its timeout.`;
     return {
       title: lastStep('drop', trace) ? 'The queue is too long' : 'The queue has no limit',
       text,
@@ -75,22 +75,22 @@ function ofBrokenQueue(world: World, { trace }: EndedRun): Telling | undefined {
     };
   }
   const { overwritten = 0 } = flowBefore(trace, world.at, world.at);
-  const text = `When the queue is full, a new request overwrites the last one. So ${count(overwritten, 'request')} disappeared, neither answered nor counted as dropped.`;
+  const text = say`When the queue is full, a new request overwrites the last one. So ${count(overwritten, 'request')} disappeared, neither answered nor counted as dropped.`;
   return overwritten > 0 ? { title: 'Requests disappear', text } : undefined;
 }
 
-function reliefOf(world: World, { scenario, trace }: EndedRun): string {
+function reliefOf(world: World, { scenario, trace }: EndedRun): Words {
   const senders = statesIn(sender, world).map(({ options }) => options);
   const { capacity = 0 } = statesIn(port, world)[0] ?? {};
   const allBackOff = senders.every(({ retry }) => retry === 'exponential') && lastStep('wait', trace) !== undefined;
   // A fault of more than one message may be what has emptied the queue.
   if (allBackOff && scenario.faults.every((fault) => 'message' in fault))
     return senders.some(({ jitter }) => jitter)
-      ? 'The senders wait longer before each retry, each for a random time, so the queue drains.'
-      : 'Back-off without jitter (a random wait) sends the retries in waves, but the queue still drains.';
+      ? say`The senders wait longer before each retry, each for a random time, so the queue drains.`
+      : say`Back-off without jitter (a random wait) sends the retries in waves, but the queue still drains.`;
   if (senders.every(({ timeout }) => (capacity * 1e6) / capacityOf(world) < timeout))
-    return `The queue has only ${capacity} places, so even a full queue is served within the timeout.`;
-  return 'The retries did not keep the server overloaded.';
+    return say`The queue has only ${capacity} places, so even a full queue is served within the timeout.`;
+  return say`The retries did not keep the server overloaded.`;
 }
 
 /** A storm sustains itself if the senders can fill the queue beyond their timeout, and their retries exceed the capacity. */

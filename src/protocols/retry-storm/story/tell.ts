@@ -1,4 +1,5 @@
 /** Tells whether the server works on requests that somebody still waits for. */
+import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling, type World } from '../../../core/sim/define.ts';
 import { lastStep, type messages, type steps } from '../algorithm/messages.ts';
@@ -19,7 +20,7 @@ function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number
   const { done = 0, late = 0, retries = 0, drops = 0 } = flowBefore(past, event.at, RECENT);
   if (late > 0 && done === 0 && isQueueLong(world())) return ofOverload(world(), retries, drops);
   if (late > 0) {
-    const text = 'Not every reply comes while its sender still waits. <fault>A late reply</fault> is ignored.';
+    const text = say`Not every reply comes while its sender still waits. <fault>A late reply</fault> is ignored.`;
     return { title: 'Some replies are late', text };
   }
   const isSurging = surgePhase(world(), RECENT) === 'on';
@@ -27,7 +28,7 @@ function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number
   // The sentences below speak of all senders.
   if (world().links.some(({ cut, from, to }) => cut && [from, to].includes('port'))) return undefined;
   if (drops > 0) {
-    const text = 'The full queue drops requests. Those that get in are <settled>answered in time</settled>.';
+    const text = say`The full queue drops requests. Those that get in are <settled>answered in time</settled>.`;
     return {
       title: 'The queue is full',
       assumes: [hasRoom],
@@ -39,27 +40,27 @@ function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number
   if (lastStep('retry', past) ?? lastStep('give-up', past)) {
     // Sentences are far apart under a light load, so the recovery may lie well before this one.
     const last = lastStep('late', past);
-    const since = last ? ` None has been late since ${timeText(last.at)}.` : '';
-    return { title: 'In time again', text: `<settled>Replies come in time</settled> again.${since}`, weight: 'key' };
+    const since = last ? say` None has been late since ${timeText(last.at)}.` : '';
+    return { title: 'In time again', text: say`<settled>Replies come in time</settled> again.${since}`, weight: 'key' };
   }
-  const text = `The server can answer ${capacityOf(world())} requests per second. <settled>Replies come in time</settled>.`;
+  const text = say`The server can answer ${capacityOf(world())} requests per second. <settled>Replies come in time</settled>.`;
   return { title: 'Normal load', text, weight: detail.served < 2 * EVERY ? 'detail' : 'turn' };
 }
 
 function ofOverload(world: World, retries: number, drops: number): Telling {
   if (retries > 0 && surgePhase(world, 2 * RECENT) === 'over') {
-    const text = `The <now>surge</now> is over, but <fault>retries keep the queue long</fault>. Still no reply is in time.`;
+    const text = say`The <now>surge</now> is over, but <fault>retries keep the queue long</fault>. Still no reply is in time.`;
     return { title: 'Retries take over', text, weight: 'key' };
   }
-  const fault = 'all its work is wasted';
-  const text = `Every request times out before its reply comes. The server is busy, but <fault>${fault}</fault>.${drops > 0 ? ' Its full queue drops requests.' : ''}`;
+  const fault = say`all its work is wasted`;
+  const text = say`Every request times out before its reply comes. The server is busy, but <fault>${fault}</fault>.${drops > 0 ? say` Its full queue drops requests.` : ''}`;
   return { title: 'No reply in time', text, weight: 'key' };
 }
 
 /** The surge has begun some time ago. A drifting clock hides when. */
 function ofSurge(world: World): Telling {
   const isTrueTime = world.processes.every(({ clock }) => clock.monotonic === world.at);
-  const state = isTrueTime ? `began at ${timeText(surgeOf(world)[0])}` : 'is under way';
-  const text = `A <now>surge of requests</now> ${state}. The server can answer only ${capacityOf(world)} per second; any more must wait in its queue.`;
+  const state = isTrueTime ? say`began at ${timeText(surgeOf(world)[0])}` : 'is under way';
+  const text = say`A <now>surge of requests</now> ${state}. The server can answer only ${capacityOf(world)} per second; any more must wait in its queue.`;
   return { title: 'During the surge', text };
 }

@@ -1,4 +1,5 @@
 /** Why one message or one sender makes little difference. */
+import { say } from '#say';
 import {
   durationsOnly,
   type Fault,
@@ -25,7 +26,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
   if (!isCut && !isPort(fault.process))
     return (
       hasOpenRequest(fault.process, fault.at, run) &&
-      `${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`
+      say`${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`
     );
   const { trace } = run;
   const lost = lostTries(run);
@@ -73,16 +74,16 @@ function ofMessage({ kind }: Fault, { trace, hit }: FaultedRun): Why {
   const process = trace.lanes[message.type === 'Request' ? trace.from(send) : trace.to(send)] ?? '';
   if (kind === 'duplicate')
     return message.type === 'Request'
-      ? `The copy costs the server at most one place in its queue, and ${process} uses at most one reply.`
-      : `${process} uses at most one reply to a request, and ignores any other.`;
+      ? say`The copy costs the server at most one place in its queue, and ${process} uses at most one reply.`
+      : say`${process} uses at most one reply to a request, and ignores any other.`;
   const ofRequest = (name: 'done' | 'retry') =>
     stepsIn(name, trace, { process }).find(({ id, detail }) => id > send && detail.request === request)?.detail;
   const answered = ofRequest('done')?.attempt;
-  if (answered === attempt) return `${process} still gets the reply to request ${request} before its timeout.`;
+  if (answered === attempt) return say`${process} still gets the reply to request ${request} before its timeout.`;
   if (ofRequest('retry') === undefined) return undefined;
   if (answered !== undefined)
-    return `${process} retries request ${request} after its timeout, and try ${answered} is answered in time.`;
+    return say`${process} retries request ${request} after its timeout, and try ${answered} is answered in time.`;
   return ifHarmless(
-    `${process} retries request ${request} after its timeout, and one more try hardly changes the load.`,
+    say`${process} retries request ${request} after its timeout, and one more try hardly changes the load.`,
   );
 }

@@ -1,5 +1,6 @@
 /** What the server is for: each sender keeps getting replies in time. */
 
+import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -22,7 +23,7 @@ import { sender } from '../algorithm/sender.ts';
 /** Any fault shifts later requests, which changes the totals by about this share. */
 const CHANCE = 0.1;
 
-export const NONE_IN_TIME = 'No sender gets a reply in time.';
+export const NONE_IN_TIME = say`No sender gets a reply in time.`;
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const senders = scenario.processes.filter((id) => !isPort(id));
@@ -30,7 +31,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const tell = ({ waiting }: Tally) => {
     if (waiting === 0) return 'Each running sender gets replies in time.';
     if (waiting >= live) return NONE_IN_TIME;
-    return `${count(waiting, 'sender')} ${waiting === 1 ? 'is' : 'are'} not being served in time.`;
+    return say`${count(waiting, 'sender')} ${waiting === 1 ? 'is' : 'are'} not being served in time.`;
   };
   const jobs = servedJobs(world, senders, stepsIn('done', trace));
   return [{ id: 'replies', isOngoing: true, jobs, tell, wait: 'The longest gap between a sender’s replies in time' }];
@@ -54,6 +55,6 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const { open = [] } = stateIn(sender, world, process) ?? {};
   if (open.length === 0) return undefined;
-  const doing = open.every(({ resting }) => resting) ? 'waits before it retries' : 'waits for replies to';
-  return { text: `${process} ${doing} ${count(open.length, 'request')}.`, needs: ['port'] };
+  const doing = open.every(({ resting }) => resting) ? say`waits before it retries` : say`waits for replies to`;
+  return { text: say`${process} ${doing} ${count(open.length, 'request')}.`, needs: ['port'] };
 }

@@ -1,4 +1,5 @@
 /** How long the tables took, and what became of the packets. */
+import { say } from '#say';
 import { count, joined, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { router } from '../algorithm/router.ts';
@@ -11,14 +12,14 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { from, until, reason } = convergenceOf(world, run);
   const { created, arrived, lost, looped } = packetsOf(world, run.trace);
   const stranded = until === undefined ? [] : routers.filter(({ route }) => route === null).map(({ id }) => id);
-  const origin = from === 0 ? 'the start' : `the change at ${timeText(from)}`;
+  const origin = from === 0 ? 'the start' : say`the change at ${timeText(from)}`;
   const text = joined([
-    until === undefined && `The tables have not converged: ${reason}`,
-    until !== undefined && until > from && `The tables converged ${roundedLength(until - from)} after ${origin}.`,
-    stranded.length > 0 && `${listOf(stranded)} ${stranded.length === 1 ? 'has' : 'have'} no route.`,
+    until === undefined && say`The tables have not converged: ${reason}`,
+    until !== undefined && until > from && say`The tables converged ${roundedLength(until - from)} after ${origin}.`,
+    stranded.length > 0 && say`${listOf(stranded)} ${stranded.length === 1 ? 'has' : 'have'} no route.`,
     created === 0
       ? 'No packet was sent.'
-      : `${arrived} of ${count(created, 'packet')} arrived, and ${looped || 'none'} looped.`,
+      : say`${arrived} of ${count(created, 'packet')} arrived, and ${looped || 'none'} looped.`,
   ]);
   if (lost + looped + stranded.length > 0) return { result: 'allowed', text };
   return { result: arrived > 0 ? 'fine' : 'open', text, risk: riskIn(world) };
@@ -27,6 +28,6 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 function riskIn(world: World): Risk | undefined {
   const options = statesIn(router, world)[0]?.options;
   if (options === undefined || options.timeout >= options.interval[1]) return undefined;
-  const text = `Updates can be further apart than the timeout of ${roundedLength(options.timeout)}, so a router can forget a working route.`;
+  const text = say`Updates can be further apart than the timeout of ${roundedLength(options.timeout)}, so a router can forget a working route.`;
   return { text, damage: 'packet-dropped' };
 }

@@ -1,4 +1,5 @@
 /** The sentence for a change of a routing table: its cause, then the new route. */
+import { say, type Words } from '#say';
 import type { AtStep, Telling } from '../../../core/sim/define.ts';
 import { hopsText, lastReceived, pathText, type RouteChange } from '../algorithm/messages.ts';
 import { destinationOf } from '../algorithm/state.ts';
@@ -19,21 +20,21 @@ export function tellRoute(at: AtChange): Telling {
 function ofOffer({ who, detail: { neighbor, oldHops, oldNext }, scenario }: AtChange, hops: number): Telling {
   const destination = destinationOf(scenario.processes);
   const now = hopsText(hops);
-  const heard = `${neighbor} announces ${neighbor === destination ? 'itself' : `a route of ${hopsText(hops - 1)}`}`;
+  const heard = say`${neighbor} announces ${neighbor === destination ? 'itself' : say`a route of ${hopsText(hops - 1)}`}`;
   if (hops >= scenario.processes.length)
     return {
-      text: `${heard}, so ${who} counts <fault>${now}</fault>. No real path is that long: the count has gone round a loop.`,
+      text: say`${heard}, so ${who} counts <fault>${now}</fault>. No real path is that long: the count has gone round a loop.`,
       title: `${who} counts ${hops}`,
     };
   if (oldHops === null)
     return {
-      text: `${heard}. ${who} writes in its routing table: ${destination} is <now>${now}</now> away${neighbor === destination ? '' : `, via ${neighbor}`}.`,
+      text: say`${heard}. ${who} writes in its routing table: ${destination} is <now>${now}</now> away${neighbor === destination ? '' : say`, via ${neighbor}`}.`,
       title: `${who} learns a route`,
     };
   if (oldNext === neighbor)
-    return { text: `${heard}, so ${who} counts <now>${now}</now>.`, title: `${who} counts ${hops}` };
+    return { text: say`${heard}, so ${who} counts <now>${now}</now>.`, title: `${who} counts ${hops}` };
   return {
-    text: `${heard}. ${who} switches to it, and counts <now>${now}</now> instead of ${oldHops}.`,
+    text: say`${heard}. ${who} switches to it, and counts <now>${now}</now> instead of ${oldHops}.`,
     title: `${who} switches`,
     weight: 'key',
   };
@@ -41,21 +42,25 @@ function ofOffer({ who, detail: { neighbor, oldHops, oldNext }, scenario }: AtCh
 
 function ofFallback(at: AtChange): Telling {
   const { who, detail, world } = at;
-  const text = `${causeOf(at)}. ${who} now counts <now>${hopsText(detail.hops)}</now> via ${detail.next}`;
-  if (!isInLoop(who, networkOf(world()))) return { text: `${text}.`, title: `${who} switches`, weight: 'key' };
-  return { text: `${text}, but that route <fault>leads back to ${who}</fault>.`, title: 'A loop forms', weight: 'key' };
+  const text = say`${causeOf(at)}. ${who} now counts <now>${hopsText(detail.hops)}</now> via ${detail.next}`;
+  if (!isInLoop(who, networkOf(world()))) return { text: say`${text}.`, title: `${who} switches`, weight: 'key' };
+  return {
+    text: say`${text}, but that route <fault>leads back to ${who}</fault>.`,
+    title: 'A loop forms',
+    weight: 'key',
+  };
 }
 
 function ofLoss(at: AtChange): Telling {
   const { who, detail } = at;
-  const text = `${causeOf(at)}. ${who} now has no route.`;
+  const text = say`${causeOf(at)}. ${who} now has no route.`;
   if (detail.reason === 'infinity') return { text, title: `${who} reaches infinity`, weight: 'key', rule: isReachable };
   const title = `${who} has no route`;
   if (detail.reason !== 'silence') return { text, title };
   const rejected = lastRejection(at);
   if (rejected === undefined) return { text, title, weight: 'key' };
   return {
-    text: `${causeOf(at)}. It has rejected the path ${pathText(rejected.payload.path)} of ${rejected.from}, because it is on that path itself. It now has no route.`,
+    text: say`${causeOf(at)}. It has rejected the path ${pathText(rejected.payload.path)} of ${rejected.from}, because it is on that path itself. It now has no route.`,
     plain: text,
     assumes: [acceptsPath],
     title,
@@ -70,13 +75,13 @@ function lastRejection({ who, detail, past }: AtChange) {
   return update?.payload.path.includes(who) ? update : undefined;
 }
 
-function causeOf({ who, detail: { neighbor, reason }, decided }: AtChange): string {
+function causeOf({ who, detail: { neighbor, reason }, decided }: AtChange): Words {
   if (reason === 'infinity')
-    return `The route via ${neighbor} reaches ${decided(isReachable)?.facts.hops} hops, which counts as infinity`;
+    return say`The route via ${neighbor} reaches ${decided(isReachable)?.facts.hops} hops, which counts as infinity`;
   return {
-    silence: `${who} times out waiting for ${neighbor}`,
-    withdrawn: `${neighbor} offers no route any more`,
-    'own-path': `The path of ${neighbor} leads through ${who}`,
-    offer: `${neighbor} announces a longer route`,
+    silence: say`${who} times out waiting for ${neighbor}`,
+    withdrawn: say`${neighbor} offers no route any more`,
+    'own-path': say`The path of ${neighbor} leads through ${who}`,
+    offer: say`${neighbor} announces a longer route`,
   }[reason];
 }

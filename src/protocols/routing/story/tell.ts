@@ -1,4 +1,5 @@
 /** The sentences above the figure. */
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import {
@@ -24,7 +25,7 @@ export const tell = narration<typeof messages, typeof steps>({
     loop: ofLoop,
     discard: ofDiscard,
     forget: ({ who, detail: { neighbor } }) => ({
-      text: `${who} times out waiting for ${neighbor}, and forgets that neighbor’s offer.`,
+      text: say`${who} times out waiting for ${neighbor}, and forgets that neighbor’s offer.`,
       title: `${who} times out`,
     }),
   },
@@ -34,7 +35,7 @@ export const tell = narration<typeof messages, typeof steps>({
 function ofRejection({ who, detail: { neighbor, path }, past }: AtStep<Rejection>): Telling | undefined {
   if (!lastReceived('Update', past)?.payload.isNew) return undefined;
   return {
-    text: `${neighbor} announces the path ${pathText(path)}. ${who} finds itself on that path, and rejects it.`,
+    text: say`${neighbor} announces the path ${pathText(path)}. ${who} finds itself on that path, and rejects it.`,
     title: `${who} rejects a path`,
     rule: acceptsPath,
     focus: { chain: 1 },
@@ -45,9 +46,9 @@ function ofArrival({ who, detail: { packet, visited }, past }: AtStep<Delivery>)
   const before = stepsIn('arrive', past, { latest: 2 }).at(-2)?.detail;
   const isRoutine = before?.packet === packet - 1 && before.visited.join() === visited.join();
   const lookups =
-    visited.length > 1 ? 'each looked up the next hop in their tables' : 'looked up the next hop in its table';
+    visited.length > 1 ? say`each looked up the next hop in their tables` : say`looked up the next hop in its table`;
   return {
-    text: `Packet ${packet} reaches ${who}. ${listOf(visited)} ${lookups}.`,
+    text: say`Packet ${packet} reaches ${who}. ${listOf(visited)} ${lookups}.`,
     title: `Packet ${packet} arrives`,
     weight: isRoutine ? 'detail' : 'key',
     focus: { chain: visited.length },
@@ -57,7 +58,7 @@ function ofArrival({ who, detail: { packet, visited }, past }: AtStep<Delivery>)
 function ofLoop({ who, detail: { packet }, past }: AtStep<Numbered>): Telling {
   const before = stepsIn('loop', past, { latest: 2 }).at(-2)?.detail;
   return {
-    text: `Packet ${packet} comes back to ${who}, which has already forwarded it. It has gone round a <fault>routing loop</fault>.`,
+    text: say`Packet ${packet} comes back to ${who}, which has already forwarded it. It has gone round a <fault>routing loop</fault>.`,
     title: 'A packet loops',
     weight: before === undefined || before.packet < packet - 1 ? 'harm' : 'detail',
     focus: { effects: false },
@@ -66,9 +67,9 @@ function ofLoop({ who, detail: { packet }, past }: AtStep<Numbered>): Telling {
 
 function ofDiscard({ who, detail: { packet, reason } }: AtStep<Discard>): Telling {
   if (reason === 'no-route')
-    return { text: `${who} has no route, so it drops packet ${packet}.`, title: 'A packet is dropped' };
+    return { text: say`${who} has no route, so it drops packet ${packet}.`, title: 'A packet is dropped' };
   return {
-    text: `Packet ${packet} has used up its time to live (TTL), so ${who} drops it.`,
+    text: say`Packet ${packet} has used up its time to live (TTL), so ${who} drops it.`,
     title: 'A packet expires',
     rule: mayForward,
     focus: { chain: 2 },

@@ -1,4 +1,5 @@
 /** Why the tables get over a fault. */
+import { say } from '#say';
 import { type Fault, type FaultedRun, harmful, type Tolerance, type Why } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
@@ -12,7 +13,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
   if (fault.kind === 'crash' || fault.kind === 'wipe')
     return (
       changes.some(({ process, detail }) => process === fault.process && detail.next !== null) &&
-      `${fault.process} forgets its table, and learns a route again from its neighbors’ updates.`
+      say`${fault.process} forgets its table, and learns a route again from its neighbors’ updates.`
     );
   if (hit.length === 0 || changes.length > 0 || hit.some((id) => trace.word(id) === 'Packet')) return undefined;
   const isUsed = (process: string, next: string) => stepsIn('route', trace, { process }).at(-1)?.detail.next === next;

@@ -1,4 +1,5 @@
 /** Routers should have right tables, so that packets arrive. */
+import { say } from '#say';
 import {
   countMeasure,
   type EndedRun,
@@ -47,7 +48,8 @@ export function work(world: World, run: EndedRun): readonly Work[] {
 export function convergenceOf(world: World, run: EndedRun): Job {
   const wrong = wrongTable(networkOf(world));
   const job = { id: 'tables', process: undefined };
-  if (wrong !== undefined) return { ...job, from: lastChange(run, world.at), status: 'waiting', reason: `${wrong}.` };
+  if (wrong !== undefined)
+    return { ...job, from: lastChange(run, world.at), status: 'waiting', reason: say`${wrong}.` };
   const until = lastStep('route', run.trace)?.at ?? 0;
   return { ...job, from: lastChange(run, until), until, status: 'done' };
 }

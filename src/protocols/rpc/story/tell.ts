@@ -1,4 +1,5 @@
 /** The moments of a payment: its tries, its booking, its reply, and what a crash forgets. */
+import { say } from '#say';
 import {
   type AtEvent,
   type AtStep,
@@ -85,7 +86,7 @@ function ofReply(at: AtStep<Answer>): Telling {
   }
   const total = totalOf(past)?.text;
   if (total === undefined) return { text: strings.tellAnswered(who, request), title, focus };
-  const text = (state?.blocks ? strings.tellInTurn : strings.tellAtOnce)(who, `<now>${total}</now>`);
+  const text = (state?.blocks ? strings.tellInTurn : strings.tellAtOnce)(who, say`<now>${total}</now>`);
   return { text, title: total, weight: 'key', focus };
 }
 
@@ -94,7 +95,10 @@ function ofLoss({ event, past, departed }: AtEvent<'lost'>): Telling | undefined
   const isReply = REPLIES.includes(past.word(past.cause(event.id)));
   const title = isReply ? strings.replyLost : strings.requestLost;
   const waiter = past.lanes[isReply ? past.to(event.id) : past.from(event.id)] ?? '';
-  const text = (departed(retries, waiter) ? strings.tellNoRetry : strings.tellLost)(`<fault>${title}</fault>`, waiter);
+  const text = (departed(retries, waiter) ? strings.tellNoRetry : strings.tellLost)(
+    say`<fault>${title}</fault>`,
+    waiter,
+  );
   return { text, title, focus: { chain: 1 } };
 }
 
@@ -121,7 +125,7 @@ function ofBooking(at: AtStep<Booked>): Telling {
       despite: [booksFirst],
       focus,
     };
-  const fault = `<fault>${strings.bookedTwice(account, amount)}</fault>`;
+  const fault = say`<fault>${strings.bookedTwice(account, amount)}</fault>`;
   const text = (decided(isCopy)?.facts.key === null ? strings.tellNoKey : strings.tellKeyForgotten)(who, fault);
   return {
     text,
@@ -134,7 +138,11 @@ function ofBooking(at: AtStep<Booked>): Telling {
 }
 
 function ofRepeat(at: AtStep<Paid>): Telling {
-  const text = strings.tellRepeat(`<now>${strings.sameKey}</now>`, at.who, `<settled>${strings.booksOnce}</settled>`);
+  const text = strings.tellRepeat(
+    say`<now>${strings.sameKey}</now>`,
+    at.who,
+    say`<settled>${strings.booksOnce}</settled>`,
+  );
   const focus = { ...triesOf(at).focus, effectsOnTimeline: true };
   return { text, title: strings.keyKnown, weight: 'key', focus, rule: isCopy };
 }

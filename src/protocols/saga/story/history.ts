@@ -1,4 +1,5 @@
 /** What the trace shows of the orders and the balance. */
+import { say, type Words } from '#say';
 import { eventsOfKind, type RunSoFar, type Scenario, type Trace } from '../../../core/sim/define.ts';
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { options, PAYMENTS, PRICE } from '../algorithm/options.ts';
@@ -26,10 +27,10 @@ export function balanceAfter(past: Trace, scenario: Scenario): number {
 }
 
 /** By order, why its step need not have failed. It assumes that no disk was lost. */
-export function needlessFailures({ scenario, trace }: RunSoFar): ReadonlyMap<number, string> {
+export function needlessFailures({ scenario, trace }: RunSoFar): ReadonlyMap<number, Words> {
   const opening = (name: 'balance' | 'books' | 'lamps') => Number(scenario.options[name] ?? options[name].fallback);
   const stock = new Map(Object.entries({ book: opening('books'), lamp: opening('lamps') }));
-  const reasons = new Map<number, string>();
+  const reasons = new Map<number, Words>();
   let balance = opening('balance');
   for (const { process, detail } of stepsIn('decide', trace)) {
     const { order, item, outcome } = detail;
@@ -37,9 +38,9 @@ export function needlessFailures({ scenario, trace }: RunSoFar): ReadonlyMap<num
     balance -= PRICE * owed([outcome]);
     if (outcome === 'reserved') stock.set(item, left - 1);
     if (outcome === 'declined' && balance >= PRICE)
-      reasons.set(order, `${process} declined order ${order}, although the balance of ${balance} covered it.`);
+      reasons.set(order, say`${process} declined order ${order}, although the balance of ${balance} covered it.`);
     if (outcome === 'refused' && left > 0)
-      reasons.set(order, `${process} refused order ${order}, although a ${item} was in stock.`);
+      reasons.set(order, say`${process} refused order ${order}, although a ${item} was in stock.`);
   }
   return reasons;
 }

@@ -1,4 +1,5 @@
 /** How the orders ended, and whether the money is right. */
+import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import { type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
@@ -12,21 +13,21 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (orders.size === 0)
     return { result: 'open', text: 'No order has been created.', safe: 'No order has been created.' };
   const lost = lostStep(run);
-  if (lost) return { result: 'allowed', text: `${lost.process} lost its disk, and with it a committed step.` };
-  const balance = `The balance is ${stateIn(service, world, PAYMENTS)?.balance}.`;
+  if (lost) return { result: 'allowed', text: say`${lost.process} lost its disk, and with it a committed step.` };
+  const balance = say`The balance is ${stateIn(service, world, PAYMENTS)?.balance}.`;
   for (const [order, history] of orders) {
     const charges = history.filter((one) => one === 'charged').length;
-    if (charges > 1) return { result: 'allowed', text: `Order ${order} was charged ${charges} times. ${balance}` };
+    if (charges > 1) return { result: 'allowed', text: say`Order ${order} was charged ${charges} times. ${balance}` };
     if (owed(history) < 0)
-      return { result: 'allowed', text: `Order ${order} was charged once, but refunded more than once. ${balance}` };
+      return { result: 'allowed', text: say`Order ${order} was charged once, but refunded more than once. ${balance}` };
     if (owed(history) > 0 && history.includes('cancelled'))
-      return { result: 'allowed', text: `Order ${order} is cancelled, but the client has paid for it. ${balance}` };
+      return { result: 'allowed', text: say`Order ${order} is cancelled, but the client has paid for it. ${balance}` };
   }
   const ends = (['confirmed', 'cancelled'] as const).flatMap((end) => {
     const ended = [...orders.values()].filter((history) => history.includes(end));
     return ended.length > 0 ? `${count(ended.length, 'order')} ${end}` : [];
   });
-  const text = `${listOf(ends)}, and nothing half done. ${balance}`;
+  const text = say`${listOf(ends)}, and nothing half done. ${balance}`;
   return { result: 'fine', text, safe: balance };
 }
 

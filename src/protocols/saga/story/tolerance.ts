@@ -1,3 +1,4 @@
+import { say } from '#say';
 import { isSame } from '../../../core/base/is-same.ts';
 import {
   type EventId,
@@ -29,7 +30,8 @@ function ofMessages({ kind }: Fault, { trace, hit }: FaultedRun): Why {
     const original = trace.cause(trace.cause(send));
     const isRepeated = kind !== 'duplicate' && repeatsOf(trace, original).some((id) => ignored.includes(id));
     return (
-      isRepeated && `Without an ack, ${to} sends its message again, but ${from} recognizes it and takes no step twice.`
+      isRepeated &&
+      say`Without an ack, ${to} sends its message again, but ${from} recognizes it and takes no step twice.`
     );
   }
   const [arrival, copy] = arrivalsOf(trace, send);
@@ -37,13 +39,13 @@ function ofMessages({ kind }: Fault, { trace, hit }: FaultedRun): Why {
     return (
       copy !== undefined &&
       ignored.includes(copy) &&
-      `${to} records what it did for each order, so it takes no step twice.`
+      say`${to} records what it did for each order, so it takes no step twice.`
     );
   const [repeat = Infinity] = repeatsOf(trace, send);
   if (repeat < (arrival ?? Infinity))
-    return `${from} keeps its message in its outbox, and sends it again until ${to} acknowledges it.`;
+    return say`${from} keeps its message in its outbox, and sends it again until ${to} acknowledges it.`;
   const isTaken = kind === 'delay' && arrival !== undefined && !ignored.includes(arrival);
-  return isTaken && `A saga has no deadline: ${to} takes its step whenever the message arrives.`;
+  return isTaken && say`A saga has no deadline: ${to} takes its step whenever the message arrives.`;
 }
 
 function arrivalsOf(trace: Trace, send: EventId): readonly EventId[] {
@@ -78,6 +80,6 @@ function ofService(fault: Fault, { scenario: { flaws }, trace }: FaultedRun): Wh
     carriesOn &&
     isBack &&
     isNeeded &&
-    `${process} keeps its steps and its outbox on disk, so it carries on after its restart.`
+    say`${process} keeps its steps and its outbox on disk, so it carries on after its restart.`
   );
 }

@@ -1,4 +1,5 @@
 /** Every order should end, and every request get an answer. Cancelling an order that cannot be filled counts as done. */
+import { say } from '#say';
 import {
   countMeasure,
   harmMeasure,
@@ -36,7 +37,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       const until = ends.get(order) ?? -1;
       const failure = failures?.get(order);
       if (until >= from) return { ...job, status: failure ? 'refused' : 'done', until, reason: failure };
-      const reason = job.process ? undefined : `No service has a message to send about order ${order}.`;
+      const reason = job.process ? undefined : say`No service has a message to send about order ${order}.`;
       return { ...job, status: 'waiting', reason };
     });
   const requests = operationJobs(run).map((job): Job => (job.status === 'refused' ? { ...job, status: 'done' } : job));
@@ -46,8 +47,8 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       jobs: orders,
       tell: ({ planned, waiting, refused }) =>
         refused > 0 && waiting === 0
-          ? `${shareOf(refused, planned, 'order')} failed needlessly.`
-          : `${shareOf(waiting || planned, planned, 'order')} ${waiting > 0 ? 'did not end' : 'ended'}.`,
+          ? say`${shareOf(refused, planned, 'order')} failed needlessly.`
+          : say`${shareOf(waiting || planned, planned, 'order')} ${waiting > 0 ? 'did not end' : 'ended'}.`,
       wait: 'The time that one order takes',
     },
     { id: 'requests', jobs: requests, tell: (tally) => tellAnswers(tally, 'request'), wait: 'The wait for one answer' },
@@ -84,12 +85,12 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const [next, ...queued] = stateIn(service, world, who)?.outbox ?? [];
   if (next)
     return {
-      text: `${who} waits for ${next.to} to acknowledge ${queued.length > 0 ? 'a message, and holds its later ones back' : `its message about order ${next.order}`}.`,
+      text: say`${who} waits for ${next.to} to acknowledge ${queued.length > 0 ? say`a message, and holds its later ones back` : say`its message about order ${next.order}`}.`,
       needs: [next.to],
     };
   const request = waitingClient(world, who)?.current;
   if (!request) return undefined;
   return request.args?.item === undefined
-    ? { text: `${who} waits for the balance.`, needs: [PAYMENTS] }
-    : { text: `${who} waits to hear how its order ended.`, needs: [ORDERS] };
+    ? { text: say`${who} waits for the balance.`, needs: [PAYMENTS] }
+    : { text: say`${who} waits to hear how its order ended.`, needs: [ORDERS] };
 }

@@ -1,5 +1,6 @@
 /** What the system is for. The lab computes the outcome’s colour and each fault’s effect from it. */
 
+import { say } from '#say';
 import { count, kebabCase, timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -34,8 +35,8 @@ export function work(_: World, { scenario, trace }: EndedRun): readonly Work[] {
       wait: `The longest time without a pong at ${id}`,
       tell: ({ waiting, done }) =>
         waiting > 0
-          ? `${id} has had no pong since ${timeText(times.at(-1) ?? 0)}.`
-          : `${id} got ${count(done, 'pong')}.`,
+          ? say`${id} has had no pong since ${timeText(times.at(-1) ?? 0)}.`
+          : say`${id} got ${count(done, 'pong')}.`,
     };
   });
 }
@@ -50,6 +51,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(pinger, world, process);
   const waits = world.processes.some(({ id, snapshot }) => id === process && snapshot.value === 'waiting');
   return state && waits
-    ? { text: `${process} waits for pong ${state.round} from ${state.next}.`, needs: [state.next] }
+    ? { text: say`${process} waits for pong ${state.round} from ${state.next}.`, needs: [state.next] }
     : undefined;
 }

@@ -1,5 +1,6 @@
 /** Which place a command gets, and what the replicas make of the log. */
 
+import { say } from '#say';
 import {
   type AtArrival,
   type AtEvent,
@@ -47,7 +48,7 @@ function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index
   return {
     text: sentence(who, commandText(entry), index),
     assumes: [leavesNoGap],
-    plain: `${strings.appends(who, commandText(entry), index)}.`,
+    plain: say`${strings.appends(who, commandText(entry), index)}.`,
     title: strings.indexGiven(index),
     weight: index <= FIRST_ENTRIES ? 'turn' : 'detail',
     focus: { effects: false, also: [{ type: 'Entries', from: who, since: event.at }], key: 'Entries' },
@@ -190,7 +191,7 @@ function ofLevel({ detail, world, scenario }: AtStep<Applied>): Telling | undefi
   const where = (command: Command) => nameOf(command) === detail.command;
   const also = ['Request', 'Order'].map((type) => ({ type, where }));
   return {
-    text: strings.allAgree(`<settled>${settled}</settled>`),
+    text: strings.allAgree(say`<settled>${settled}</settled>`),
     despite: [isNew, timeOfChange],
     title: strings.replicasAgree,
     weight: detail.index < FIRST_ENTRIES ? 'detail' : scenario.faults.length === 0 ? 'key' : 'turn',

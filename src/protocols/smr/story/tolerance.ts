@@ -1,4 +1,5 @@
 /** Only the sequencer is needed, replicas fetch what they miss, and no command takes effect twice. */
+import type { Words } from '#say';
 import {
   type EventId,
   type Fault,
@@ -39,7 +40,7 @@ function catchesUp(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly Ev
   return appliesAfter(to, index, trace.at(send)) ? to : undefined;
 }
 
-function whyHarmless(fault: Fault, { scenario, trace }: RunSoFar, [send]: readonly EventId[]): string | undefined {
+function whyHarmless(fault: Fault, { scenario, trace }: RunSoFar, [send]: readonly EventId[]): Words | undefined {
   if (fault.kind === 'trigger') return fault.timer === 'catchUp' ? strings.fetchOnlyAsks : undefined;
   if (silences(fault)) {
     const { process, at, until = Infinity } = fault;

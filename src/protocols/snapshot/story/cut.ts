@@ -1,4 +1,5 @@
 /** The cut of a snapshot in the trace: where the accounts recorded, and which payments cross it. */
+import { say, type Words } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -56,7 +57,7 @@ export function crossing(trace: Trace, { snapshot, inAccounts, inChannels, money
 }
 
 /** A channel whose record is not what crossed the cut on it. Two such errors can cancel out in the sum. */
-export function tellWrongChannel(trace: Trace, accounts: readonly Account[], snapshot: number): string | undefined {
+export function tellWrongChannel(trace: Trace, accounts: readonly Account[], snapshot: number): Words | undefined {
   const { isBefore } = cutOf(trace, snapshot);
   const owed = new Map<string, number>();
   for (const id of [...eventsOfKind(trace, 'send'), ...eventsOfKind(trace, 'receive')].filter(isBefore)) {
@@ -69,7 +70,7 @@ export function tellWrongChannel(trace: Trace, accounts: readonly Account[], sna
     for (const [from, recorded] of Object.entries(partOf(state, snapshot)?.channels ?? {})) {
       const channel = `${from} to ${state.setup.id}`;
       const real = owed.get(channel) ?? 0;
-      if (recorded < real) return `It has ${dollars(recorded)} in transit from ${channel}, not ${dollars(real)}.`;
+      if (recorded < real) return say`It has ${dollars(recorded)} in transit from ${channel}, not ${dollars(real)}.`;
     }
   return undefined;
 }

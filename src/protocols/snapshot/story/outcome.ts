@@ -1,5 +1,6 @@
 /** Whether the snapshots of a run add up. */
 
+import { say } from '#say';
 import { joined } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -27,16 +28,16 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     return state && partOf(state, detail.snapshot) === undefined;
   });
   const damage = joined([
-    lost > 0 && `${dollars(lost)} was paid and lost on the way.`,
-    doubled > 0 && `${dollars(doubled)} was credited twice.`,
-    forgetful && `The disk of ${forgetful.process} is lost, and with it a part of the snapshot.`,
+    lost > 0 && say`${dollars(lost)} was paid and lost on the way.`,
+    doubled > 0 && say`${dollars(doubled)} was credited twice.`,
+    forgetful && say`The disk of ${forgetful.process} is lost, and with it a part of the snapshot.`,
   ]);
   const wrong = all.find((one) => one.isFinished && one.inAccounts + one.inChannels !== one.money);
   if (wrong !== undefined) {
     const isUnpromised = verdicts.some(({ claim, holds }) => claim === allTheMoney.id && holds === null);
     const why = damage || (isUnpromised && 'The algorithm needs FIFO channels.');
-    const text = joined([`The snapshot has ${sumText(wrong)}.`, why]);
-    const plain = joined([`The snapshot has ${sumText(wrong)}.`, damage]);
+    const text = joined([say`The snapshot has ${sumText(wrong)}.`, why]);
+    const plain = joined([say`The snapshot has ${sumText(wrong)}.`, damage]);
     return {
       result: 'allowed',
       text,
@@ -49,16 +50,16 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (damage !== '')
     return {
       result: 'allowed',
-      text: joined([isFinished && `The snapshot adds up to ${dollars(latest.money)}.`, damage]),
+      text: joined([isFinished && say`The snapshot adds up to ${dollars(latest.money)}.`, damage]),
     };
   if (latest === undefined) return { result: 'open', text: 'Nobody has started a snapshot.' };
   const channel = isFinished && tellWrongChannel(trace, statesIn(account, world), latest.snapshot);
   if (channel)
-    return { result: 'allowed', text: `The snapshot adds up only because its errors cancel out. ${channel}` };
+    return { result: 'allowed', text: say`The snapshot adds up only because its errors cancel out. ${channel}` };
   if (isFinished)
     return {
       result: 'fine',
-      text: `The snapshot has all ${dollars(latest.money)} of the bank, and no payment had to wait for it.`,
+      text: say`The snapshot has all ${dollars(latest.money)} of the bank, and no payment had to wait for it.`,
       focus: crossing(trace, latest),
       risk: riskIn(run),
     };

@@ -1,4 +1,5 @@
 /** The sentence of the moment: who pays, who records what, and what the snapshot adds up to. */
+import { say, type Words } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -34,13 +35,13 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     record: ofRecord,
     'in-transit'({ who, detail: { from, amount } }) {
-      const text = `<now>${dollars(amount)} from ${from}</now> arrives before that channel’s marker. ${who} records it as in transit.`;
+      const text = say`<now>${dollars(amount)} from ${from}</now> arrives before that channel’s marker. ${who} records it as in transit.`;
       return { text, title: `${dollars(amount)} in transit`, weight: 'key', focus: { rows } };
     },
     finish: ofFinish,
-    'no-channel': ({ who, detail }) => ({ text: `${steps['no-channel'](who, detail)}.`, title: 'No channel' }),
+    'no-channel': ({ who, detail }) => ({ text: say`${steps['no-channel'](who, detail)}.`, title: 'No channel' }),
     'cannot-afford': ({ who, detail }) => ({
-      text: `${steps['cannot-afford'](who, detail)}.`,
+      text: say`${steps['cannot-afford'](who, detail)}.`,
       title: `${who} cannot pay`,
     }),
   },
@@ -55,15 +56,15 @@ function ofMarker({ who, from, payload, world }: AtArrival<OfSnapshot>): Telling
   const state = stateIn(account, world(), who);
   const part = state?.recording.find(({ snapshot }) => snapshot === payload.snapshot);
   const goesOn = state && part && isInTransit(state, { marked: true, markers: markersIn(state, part) });
-  const then = goesOn ? 'but goes on recording' : 'and records nothing more on';
-  return { text: `${who} gets the marker of ${from}, ${then} that channel.`, despite: [finishes], weight: 'detail' };
+  const then = goesOn ? say`but goes on recording` : say`and records nothing more on`;
+  return { text: say`${who} gets the marker of ${from}, ${then} that channel.`, despite: [finishes], weight: 'detail' };
 }
 
 function ofPayment({ who, event, past }: AtEvent<'send'>): Telling | undefined {
   const payment = payloadAt('Payment', past, event.id);
   if (payment === undefined) return undefined;
   const now = dollars(payment.amount);
-  const text = `${who} pays ${event.to} <now>${now}</now>. Until it arrives, this money is in no account.`;
+  const text = say`${who} pays ${event.to} <now>${now}</now>. Until it arrives, this money is in no account.`;
   return { text, title: `${who} pays ${now}` };
 }
 
@@ -71,17 +72,16 @@ function ofCredit({ who, from, payload, event, past }: AtArrival<Payment>): Tell
   const amount = dollars(payload.amount);
   const send = past.cause(event.id);
   if (lastReceived('Payment', past.prefix(event.id), (one) => one.send === send)) {
-    const text = `${who} receives the same ${amount} from ${from} again, and credits it again.`;
+    const text = say`${who} receives the same ${amount} from ${from} again, and credits it again.`;
     return { text, title: 'Credited twice', weight: 'harm' };
   }
   const record = lastStep('record', past.prefix(send), ({ process }) => process === from);
   const own = lastStep('record', past, (one) => one.process === who && one.detail.snapshot === record?.detail.snapshot);
   if (record === undefined || own !== undefined)
-    return { text: `${who} receives ${amount} from ${from}.`, weight: 'detail', despite: [isInTransit] };
-  const now = `recorded ${dollars(record.detail.balance)}`;
-  const fault = `${amount} arrives before the marker`;
+    return { text: say`${who} receives ${amount} from ${from}.`, weight: 'detail', despite: [isInTransit] };
+  const fault = say`${amount} arrives before the marker`;
   return {
-    text: `${from} <now>${now}</now> and then paid. The <fault>${fault}</fault>, so it is also in the balance that ${who} has yet to record.`,
+    text: say`${from} <now>recorded ${dollars(record.detail.balance)}</now> and then paid. The <fault>${fault}</fault>, so it is also in the balance that ${who} has yet to record.`,
     title: 'Ahead of the marker',
     weight: 'harm',
     focus: {
@@ -94,15 +94,15 @@ function ofCredit({ who, from, payload, event, past }: AtArrival<Payment>): Tell
 
 function ofRecord({ who, detail: { snapshot, balance }, event, past, world, decided }: AtStep<Recorded>): Telling {
   const from = markerSender(past, event.id);
-  const name = snapshot === 1 ? 'a snapshot' : `snapshot ${snapshot}`;
+  const name = snapshot === 1 ? say`a snapshot` : say`snapshot ${snapshot}`;
   const { outgoing = [], options } = stateIn(account, world(), who)?.setup ?? {};
-  const receivers = options?.channels === 'all' ? 'markers to the others' : `a marker to ${listOf(outgoing)}`;
-  const sends = outgoing.length === 0 ? 'and has no outgoing channel' : `and sends ${receivers}`;
-  const markers = (decided(markerDelay)?.result ?? 0) > 0 ? 'but sends no markers yet' : sends;
-  const now = `${who} records ${dollars(balance)}`;
+  const receivers = options?.channels === 'all' ? say`markers to the others` : say`a marker to ${listOf(outgoing)}`;
+  const sends = outgoing.length === 0 ? say`and has no outgoing channel` : say`and sends ${receivers}`;
+  const markers = (decided(markerDelay)?.result ?? 0) > 0 ? say`but sends no markers yet` : sends;
+  const now = say`${who} records ${dollars(balance)}`;
   const other = lastStep('record', past, ({ process, at }) => process !== who && at === event.at);
-  const also = other ? ` ${other.process} records ${dollars(other.detail.balance)} at the same time.` : '';
-  const text = `${who} ${from ? `gets a first marker, from ${from}` : `starts ${name}`}. <now>${now}</now> ${markers}.${also}`;
+  const also = other ? say` ${other.process} records ${dollars(other.detail.balance)} at the same time.` : '';
+  const text = say`${who} ${from ? say`gets a first marker, from ${from}` : say`starts ${name}`}. <now>${now}</now> ${markers}.${also}`;
   return {
     text,
     title: now,
@@ -115,17 +115,17 @@ function ofRecord({ who, detail: { snapshot, balance }, event, past, world, deci
 function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>): Telling {
   const totals = totalsIn(world(), snapshot);
   if (!totals.isFinished) {
-    const text = `${who} has a marker from every channel, and stops recording.`;
+    const text = say`${who} has a marker from every channel, and stops recording.`;
     return { text, title: `${who} is done`, focus: { chain: 1, counted: { type: 'Marker' }, rows }, rule: finishes };
   }
   const total = totals.inAccounts + totals.inChannels;
   const sum = {
-    plain: `The snapshot has ${sumText(totals)}.`,
+    plain: say`The snapshot has ${sumText(totals)}.`,
     title: `${snapshot === 1 ? 'The sum' : `Sum ${snapshot}`} is ${dollars(total)}`,
     focus: { ...crossing(past, totals), rows },
   };
   if (total !== totals.money) {
-    const text = `${whyWrong(past, snapshot)}The snapshot has ${sumText(totals)}.`;
+    const text = say`${whyWrong(past, snapshot)}The snapshot has ${sumText(totals)}.`;
     return { ...sum, text, weight: 'harm', despite: [markerDelay, finishes] };
   }
   const { lost, doubled } = damageIn(past);
@@ -135,22 +135,22 @@ function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>
   );
   const start =
     initiators.length > 1
-      ? `${listOf(initiators)} each started the snapshot, yet there is one cut.`
-      : 'Every marker has arrived.';
+      ? say`${listOf(initiators)} each started the snapshot, yet there is one cut.`
+      : say`Every marker has arrived.`;
   return {
     ...sum,
-    text: `${start} The snapshot has ${sumText(totals)}${isIntact ? ': all the money' : ''}.`,
+    text: say`${start} The snapshot has ${sumText(totals)}${isIntact ? ': all the money' : ''}.`,
     assumes: [isInTransit, finishes],
     weight: 'key',
     ...(isIntact && ofPossibleState(past, totals)),
   };
 }
 
-function whyWrong(trace: Trace, snapshot: number): string {
+function whyWrong(trace: Trace, snapshot: number): Words {
   const { across, isBefore } = cutOf(trace, snapshot);
-  if (across.some(isBefore)) return 'A payment arrived ahead of the marker, so it counts twice. ';
+  if (across.some(isBefore)) return say`A payment arrived ahead of the marker, so it counts twice. `;
   const isRecorded = lastStep('in-transit', trace, ({ detail }) => detail.snapshot === snapshot);
-  return across.length > 0 && !isRecorded ? 'Money was in transit across the cut, and nobody recorded it. ' : '';
+  return across.length > 0 && !isRecorded ? say`Money was in transit across the cut, and nobody recorded it. ` : '';
 }
 
 /** While the accounts record, just two pay: the first after it has recorded, and the second before. */
@@ -169,8 +169,8 @@ function ofPossibleState(trace: Trace, totals: Totals): Telling | undefined {
   });
   if (first === undefined || second === undefined) return undefined;
   const now = `${first.process} ${first.before}, ${second.process} ${second.after}`;
-  const fault = `${first.process} was down to ${first.after}`;
-  const settled = `${second.process} paid`;
+  const fault = say`${first.process} was down to ${first.after}`;
+  const settled = say`${second.process} paid`;
   const focus = crossing(trace, totals);
   const payment = { type: 'Payment', from: first.process, since: trace.at(early), until: trace.at(early) };
   const notes: readonly EventNote[] = [
@@ -179,7 +179,7 @@ function ofPossibleState(trace: Trace, totals: Totals): Telling | undefined {
     ...(focus.notes ?? []),
   ];
   return {
-    text: `The snapshot says <now>${now}</now>. While they recorded, the bank was never in this state: <fault>${fault}</fault> before <settled>${settled}</settled>. Yet the sum is right.`,
+    text: say`The snapshot says <now>${now}</now>. While they recorded, the bank was never in this state: <fault>${fault}</fault> before <settled>${settled}</settled>. Yet the sum is right.`,
     focus: { ...focus, rows, notes, also: [payment, ...(focus.also ?? [])], fault: payment },
   };
 }

@@ -1,4 +1,5 @@
 /** Why a snapshot is right in spite of a fault. */
+import { say, type Words } from '#say';
 import { eventsOfKind, type Fault, type RunSoFar, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -13,7 +14,7 @@ export const tolerance: Tolerance = {
   },
 };
 
-function reasonFor(fault: Fault, run: RunSoFar, hits: number): string | false {
+function reasonFor(fault: Fault, run: RunSoFar, hits: number): Words | false {
   const { scenario, trace } = run;
   if (fault.at > (stepsIn('finish', trace).at(-1)?.at ?? 0)) return false;
   const isFifo = scenario.network.fifo || trace.streams;
@@ -23,7 +24,9 @@ function reasonFor(fault: Fault, run: RunSoFar, hits: number): string | false {
     const hasWaited = eventsOfKind(trace, 'receive').some(
       (id) => trace.lanes[trace.lane(id)] === fault.process && trace.at(id) === fault.until,
     );
-    return isFifo && hasWaited && `The messages wait for ${fault.process} in order, and the algorithm has no deadline.`;
+    return (
+      isFifo && hasWaited && say`The messages wait for ${fault.process} in order, and the algorithm has no deadline.`
+    );
   }
   if (fault.kind !== 'crash' || fault.until === undefined) return false;
   const missesAny = eventsOfKind(trace, 'lost').some((id) => trace.lanes[trace.to(id)] === fault.process);
@@ -31,6 +34,6 @@ function reasonFor(fault: Fault, run: RunSoFar, hits: number): string | false {
     hits === 0 &&
     !missesAny &&
     wipedAt(run, fault.process) < 0 &&
-    `${fault.process} misses no message while it is down, and its disk keeps its balance and all that it has recorded.`
+    say`${fault.process} misses no message while it is down, and its disk keeps its balance and all that it has recorded.`
   );
 }

@@ -1,4 +1,5 @@
 /** The latest snapshot as an observer adds it up. The accounts themselves never collect their parts. */
+import { say, type Words } from '#say';
 import { statesIn, type World } from '../../../core/sim/define.ts';
 import { account, hasFinished, inTransit, openingTotal, partOf } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
@@ -27,12 +28,12 @@ export function totalsIn(world: World, number?: number): Totals {
 }
 
 /** `$280 + $20 in transit = $300`, and what it should be if that differs. */
-export function sumText({ inAccounts, inChannels, money }: Totals): string {
+export function sumText({ inAccounts, inChannels, money }: Totals): Words {
   const total = inAccounts + inChannels;
   const accounts = dollars(inAccounts);
   return total === money
-    ? `${accounts} + <settled>${dollars(inChannels)} in transit</settled> = ${dollars(total)}`
-    : `${accounts} + ${dollars(inChannels)} in transit = <fault>${dollars(total)}, not ${dollars(money)}</fault>`;
+    ? say`${accounts} + <settled>${dollars(inChannels)} in transit</settled> = ${dollars(total)}`
+    : say`${accounts} + ${dollars(inChannels)} in transit = <fault>${dollars(total)}, not ${dollars(money)}</fault>`;
 }
 
 export function allTotals(world: World): readonly Totals[] {

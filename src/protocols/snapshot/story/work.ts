@@ -1,5 +1,6 @@
 /** Each snapshot that is asked for should be finished by every account. */
 
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -59,9 +60,9 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     tell({ planned, done, abandoned }) {
       if (abandoned === planned) return 'No snapshot was started.';
       const late = [...new Set([...starts.keys()].flatMap(lateFor))];
-      const names = late.length > 3 ? `${late.length} accounts` : listOf(late);
-      if (planned === 1) return `The snapshot is ${done === 1 ? 'finished' : `not finished at ${names}`}.`;
-      return `The accounts finished ${done} of ${planned} snapshots${late.length > 0 ? `, and wait for ${names}` : ''}.`;
+      const names = late.length > 3 ? say`${late.length} accounts` : listOf(late);
+      if (planned === 1) return say`The snapshot is ${done === 1 ? 'finished' : say`not finished at ${names}`}.`;
+      return say`The accounts finished ${done} of ${planned} snapshots${late.length > 0 ? say`, and wait for ${names}` : ''}.`;
     },
   };
   return [snapshots, runningWork(world, scenario.processes, 'No account is running.')];
@@ -94,8 +95,8 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     awaited: state.setup.incoming,
   };
   if (awaited.length === 0 || (state.recording.length === 0 && state.latest >= snapshot)) return undefined;
-  const markers = `marker${awaited.length === 1 ? '' : 's'} of ${listOf(awaited)}`;
-  const plain = `${process} still waits for the ${markers}.`;
+  const markers = say`marker${awaited.length === 1 ? '' : 's'} of ${listOf(awaited)}`;
+  const plain = say`${process} still waits for the ${markers}.`;
   const isLost = eventsOfKind(trace, 'lost').some(
     (id) =>
       trace.word(trace.cause(id)) === 'Marker' &&
@@ -103,7 +104,7 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
       trace.lanes[trace.to(id)] === process,
   );
   return {
-    text: isLost && !trace.streams ? `${plain} No account repeats a marker.` : plain,
+    text: isLost && !trace.streams ? say`${plain} No account repeats a marker.` : plain,
     plain,
     assumes: [markerDelay],
     needs: awaited,

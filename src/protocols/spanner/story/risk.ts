@@ -1,4 +1,5 @@
 /** The clock errors and lost disks with which Spanner promises nothing. */
+import { say } from '#say';
 import type { Micros, ProcessId, Risk, RunSoFar } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { accountOf } from '../algorithm/accounts.ts';
@@ -28,7 +29,7 @@ export function clockRisk(run: RunSoFar): Risk | undefined {
   const readings = readingsIn(run);
   const wrong = readings.find(({ error }) => error > epsilonOf(run.scenario));
   if (wrong === undefined || readings.every(({ isAudit }) => isAudit === wrong.isAudit)) return undefined;
-  const text = `The clock of ${wrong.process} is ${wrong.isAudit ? 'slow' : 'fast'} by more than ε, so an audit can miss a transfer that has just finished.`;
+  const text = say`The clock of ${wrong.process} is ${wrong.isAudit ? 'slow' : 'fast'} by more than ε, so an audit can miss a transfer that has just finished.`;
   return { text, damage: staleAudit.id };
 }
 
@@ -39,6 +40,6 @@ export function diskRisk(run: RunSoFar): Risk | undefined {
     return commits.some(({ process, at }) => at < wipe && accountOf(process) === accountOf(id));
   });
   if (wiped === undefined) return undefined;
-  const text = `${wiped} lost its disk, so a commit that only 2 of the 3 servers had stored can be lost.`;
+  const text = say`${wiped} lost its disk, so a commit that only 2 of the 3 servers had stored can be lost.`;
   return { text, damage: atomicity.id };
 }

@@ -1,4 +1,5 @@
 /** Each account’s group needs its own majority, and the commit wait covers a clock error up to ε. */
+import { say } from '#say';
 import { own } from '../../../core/base/own.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import {
@@ -49,22 +50,22 @@ function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean 
 }
 
 function ofClock(process: ProcessId, at: number, run: RunSoFar): Why {
-  if (isFollower(process, run)) return `${process} is only a follower, and followers give no timestamps.`;
+  if (isFollower(process, run)) return say`${process} is only a follower, and followers give no timestamps.`;
   if (run.scenario.flaws.includes('no-commit-wait')) return undefined;
   const all = readingsIn(run).filter((one) => one.process === process);
   const readings = all.filter((one) => one.at >= at);
   if (readings.length === 0 && all.some(({ isAudit }) => isAudit))
-    return `An audit gets its timestamp when it begins, and ${process} begins none after this fault.`;
+    return say`An audit gets its timestamp when it begins, and ${process} begins none after this fault.`;
   if (readings.length === 0) {
     const stamps = (name: 'prepare' | 'decide') => stepsIn(name, run.trace, { process }).some((step) => step.at >= at);
     if (stamps('decide') || !run.scenario.processes.includes(process)) return undefined;
     return stamps('prepare')
-      ? `The clock of ${process} only sets a lower bound for the commit timestamp, and the coordinator waits until that is past.`
-      : `${process} gives no transfer a timestamp after this fault.`;
+      ? say`The clock of ${process} only sets a lower bound for the commit timestamp, and the coordinator waits until that is past.`
+      : say`${process} gives no transfer a timestamp after this fault.`;
   }
   const epsilon = epsilonOf(run.scenario);
   if (readings.every(({ error }) => Math.abs(error) <= epsilon))
-    return `At each later timestamp, the clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`;
+    return say`At each later timestamp, the clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`;
   return undefined;
 }
 
@@ -75,7 +76,7 @@ function ofWipe(process: ProcessId, at: number, run: FaultedRun): Why {
   const isRefilled = eventsOfKind(trace, 'receive').some(
     (id) => trace.at(id) > at && trace.word(id) === 'AppendEntries' && trace.lanes[trace.to(id)] === process,
   );
-  return isRefilled && ifHarmless(`${process} is only a follower, and its group’s leader still has the whole log.`);
+  return isRefilled && ifHarmless(say`${process} is only a follower, and its group’s leader still has the whole log.`);
 }
 
 function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: FaultedRun): Why {
@@ -94,6 +95,6 @@ function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: FaultedRun):
   );
   if (other === undefined) return undefined;
   return ifHarmless(
-    `${trace.lanes[leader]} needs only one of its two followers for a majority, and ${trace.lanes[trace.from(other)]} answers.`,
+    say`${trace.lanes[leader]} needs only one of its two followers for a majority, and ${trace.lanes[trace.from(other)]} answers.`,
   );
 }

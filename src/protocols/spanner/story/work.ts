@@ -1,4 +1,5 @@
 /** What the bank is for, and what each process waits for. */
+import { say } from '#say';
 import {
   countMeasure,
   harmMeasure,
@@ -85,13 +86,13 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   if (outage) return outage;
   if (leader && read && blockerOf(leader, read) === null)
     return {
-      text: `The audit’s timestamp, ${read.timestamp}, is beyond the lease of ${via}.`,
+      text: say`The audit’s timestamp, ${read.timestamp}, is beyond the lease of ${via}.`,
       assumes: [canRead],
-      plain: `${via} holds the audit’s read back.`,
+      plain: say`${via} holds the audit’s read back.`,
     };
   const isKnown = [read, leader?.lock?.transfer, ...(leader?.waiting ?? [])].some((one) => one?.client === who);
   const cause = isKnown && inReach(world, who, [via]).length > 0 ? waitOfLeader(via, world, trace) : undefined;
-  return cause ? { via, ...cause } : { text: `${who} waits for an answer from ${via}.`, needs: [via] };
+  return cause ? { via, ...cause } : { text: say`${who} waits for an answer from ${via}.`, needs: [via] };
 }
 
 function waitOfGroup(account: Account, world: World, trace: Trace): Wait | undefined {
@@ -100,7 +101,7 @@ function waitOfGroup(account: Account, world: World, trace: Trace): Wait | undef
   const leader = stateIn(server, world, via);
   const reached = inReach(world, via, needs);
   if (!leader || !isInCharge(leader.member) || !reached.includes(via) || reached.length < 2)
-    return { text: `${account}’s group needs a leader with a majority, 2 of its 3 servers.`, needs, via };
+    return { text: say`${account}’s group needs a leader with a majority, 2 of its 3 servers.`, needs, via };
   return undefined;
 }
 
@@ -113,18 +114,18 @@ function waitOfLeader(who: ProcessId, world: World, trace: Trace): Wait | undefi
   const needs = waitOfGroup(other, world, trace)?.needs ?? [leaderOf(trace, other)];
   switch (phaseIn(world, who)) {
     case 'locked':
-      return { text: `${who} holds its lock for ${holder}, and waits for the new balance.`, needs: [holder] };
+      return { text: say`${who} holds its lock for ${holder}, and waits for the new balance.`, needs: [holder] };
     case 'prepared':
-      return { text: `${who} is prepared, and waits for the decision of ${other}’s group.`, needs };
+      return { text: say`${who} is prepared, and waits for the decision of ${other}’s group.`, needs };
     case 'collecting':
-      return { text: `${who} waits for the vote of ${other}’s group.`, needs };
+      return { text: say`${who} waits for the vote of ${other}’s group.`, needs };
     case 'commit wait':
       return {
-        text: `${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.`,
+        text: say`${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.`,
         assumes: [hasPassed],
-        plain: `${who} has not ended its commit wait.`,
+        plain: say`${who} has not ended its commit wait.`,
       };
     default:
-      return { text: `${who} waits until a majority of its group has stored its record.`, needs: GROUPS[account] };
+      return { text: say`${who} waits until a majority of its group has stored its record.`, needs: GROUPS[account] };
   }
 }

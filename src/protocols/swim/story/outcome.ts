@@ -1,5 +1,6 @@
 /** Whether the lists are right at the end of a run. */
 
+import { say, type Words } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
@@ -31,28 +32,28 @@ export function outcome(world: World, { scenario: { processes, options }, trace 
   const doubted = presentMembers(world)
     .flatMap((state) => othersWith(state, 'suspect'))
     .find((id) => !down.includes(id));
-  if (doubted) return { result: 'open', safe, text: `The run ends while ${doubted} is suspected, but not down.` };
+  if (doubted) return { result: 'open', safe, text: say`The run ends while ${doubted} is suspected, but not down.` };
   const early = down.find((id) => {
     const crash = eventsOfKind(trace, 'crash').find((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
     return stepsIn('remove', trace, { events: crash }).some(({ detail }) => detail.member === id);
   });
-  if (early) return { result: 'allowed', text: `${early} was removed while still alive, and crashed only later.` };
+  if (early) return { result: 'allowed', text: say`${early} was removed while still alive, and crashed only later.` };
   const back = [...new Set(stepsIn('readmit', trace).map(({ detail }) => detail.member))].filter(
     (id) => !down.includes(id),
   );
-  const rejoined = back.length > 0 && `${listOf(back)} rejoined after a removal`;
+  const rejoined = back.length > 0 && say`${listOf(back)} rejoined after a removal`;
   if (down.length > 0)
     return {
       result: 'fine',
       safe,
-      text: `Every living node has removed the crashed ${listOf(down)}${rejoined ? `. ${rejoined}` : ', and nobody else'}.`,
+      text: say`Every living node has removed the crashed ${listOf(down)}${rejoined ? say`. ${rejoined}` : ', and nobody else'}.`,
     };
-  const story = trace.steps('suspect').length === 0 ? 'Nobody was suspected' : 'No suspicion is left';
+  const story = trace.steps('suspect').length === 0 ? 'Nobody was suspected' : say`No suspicion is left`;
   const isPaused = withStatus(world, 'paused', processes).length > 0;
   return {
     result: isPaused ? 'open' : 'fine',
     safe,
-    text: `${rejoined || story}: every node lists all others as alive.`,
+    text: say`${rejoined || story}: every node lists all others as alive.`,
   };
 }
 
@@ -65,14 +66,14 @@ function ofNotRejoined(wronged: readonly ProcessId[], world: World): OutcomeTell
       .map((by) => ({ node, by, own: entryOf(node, node.id).incarnation, known: entryOf(by, node.id).incarnation })),
   );
   const told = ofWronged(wronged, world);
-  const because = (reason: string) => ({ ...told, text: `${told.plain} ${reason}`, assumes: [newerWins] });
+  const because = (reason: Words) => ({ ...told, text: say`${told.plain} ${reason}`, assumes: [newerWins] });
   if (removals.some(({ node, by }) => entryOf(node, by.id).status === 'dead'))
-    return because('Nodes that have removed each other exchange no probes, so neither tells the other.');
+    return because(say`Nodes that have removed each other exchange no probes, so neither tells the other.`);
   const low = removals.find(({ own, known }) => own <= known);
   return because(
     low
-      ? `To rejoin, ${low.node.id} needs an incarnation above #${low.known}, but it has #${low.own}.`
-      : 'The run ends before the higher incarnation has reached every node.',
+      ? say`To rejoin, ${low.node.id} needs an incarnation above #${low.known}, but it has #${low.own}.`
+      : say`The run ends before the higher incarnation has reached every node.`,
   );
 }
 
@@ -84,16 +85,16 @@ function ofWronged(wronged: readonly ProcessId[], world: World): OutcomeTelling 
     const removed = listOf(othersWith(state, 'dead').filter((id) => wronged.includes(id)));
     if (removed !== '') removers.set(removed, [...(removers.get(removed) ?? []), state.id]);
   }
-  const sides = [...removers].slice(0, 2).map(([removed, by]) => `${listOf(by)} removed ${removed}.`);
+  const sides = [...removers].slice(0, 2).map(([removed, by]) => say`${listOf(by)} removed ${removed}.`);
   const isAgreed = present.every((one) => wronged.every((id) => id === one.id || entryOf(one, id).status === 'dead'));
   const isPlain = sides.length === 0 || (sides.length === 1 && isAgreed);
   const fault = isPlain
-    ? `${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`
+    ? say`${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`
     : wronged.length === 1
-      ? `${wronged[0]} is not down`
-      : 'None of them is down';
-  const plain = joined([...(isPlain ? [] : sides), `<fault>${fault}</fault>.`]);
-  const text = `${plain} SWIM allows that when no refutation arrives in time.`;
+      ? say`${wronged[0]} is not down`
+      : say`None of them is down`;
+  const plain = joined([...(isPlain ? [] : sides), say`<fault>${fault}</fault>.`]);
+  const text = say`${plain} SWIM allows that when no refutation arrives in time.`;
   const assumes = [helperCount, suspicionExpires, updateWins, newIncarnation];
   return { result: 'allowed', text, plain, assumes };
 }

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who suspects whom, why, and what becomes of it. */
 
+import { say, type Words } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -24,18 +25,18 @@ export const tell = narration<typeof messages, typeof steps>({
   arrivals: {
     Ack({ who, from, past }) {
       if (past.steps('probe').length > 1 || past.steps('no-ack').length > 0) return undefined;
-      const text = `In each period, every node pings one other node. ${from} answers ${who} with an ack, so it counts as alive.`;
+      const text = say`In each period, every node pings one other node. ${from} answers ${who} with an ack, so it counts as alive.`;
       return { text, title: 'Ping and ack' };
     },
   },
   steps: {
     probe: ({ who, detail }) => ({
-      text: `${who} pings ${detail.member} to see whether it is alive.`,
+      text: say`${who} pings ${detail.member} to see whether it is alive.`,
       title: `${who} pings`,
       weight: 'detail',
     }),
     'no-ack'({ who, detail: { member, helpers }, past }) {
-      const text = `${who} has <fault>no ack from ${member}</fault>. It asks ${helpers.length === 0 ? 'no helper' : `${listOf(helpers)} to try`}.`;
+      const text = say`${who} has <fault>no ack from ${member}</fault>. It asks ${helpers.length === 0 ? 'no helper' : say`${listOf(helpers)} to try`}.`;
       return {
         text,
         title: 'No ack',
@@ -44,13 +45,13 @@ export const tell = narration<typeof messages, typeof steps>({
       };
     },
     'indirect-ack'({ who, detail: { member, helper } }) {
-      const text = `${who} got no ack from ${member} itself. But ${helper} reached it and <now>passes its ack on</now>, so the probe succeeds.`;
+      const text = say`${who} got no ack from ${member} itself. But ${helper} reached it and <now>passes its ack on</now>, so the probe succeeds.`;
       return { text, title: 'A helper succeeds', weight: 'key', focus: { chain: 4 } };
     },
     suspect: (at) => ofOldSuspicion(at) ?? ofSuspicion(at),
     refute: ofRefutation,
     alive({ who, detail: { from, member, incarnation } }) {
-      const text = `${who} hears from ${from} that <settled>${member} is alive</settled> in incarnation #${incarnation}.`;
+      const text = say`${who} hears from ${from} that <settled>${member} is alive</settled> in incarnation #${incarnation}.`;
       return { text, title: `${who} hears it`, despite: [updateWins], focus: ARRIVAL };
     },
     remove: ofRemoval,
@@ -66,14 +67,14 @@ function ofSuspicion(at: AtStep<Change>): Telling {
   const { who, past, world, departed } = at;
   const { member, from } = at.detail;
   if (from !== null) {
-    const text = `News travels on pings and acks: ${who} hears the suspicion from ${from}, and suspects ${member} too.`;
+    const text = say`News travels on pings and acks: ${who} hears the suspicion from ${from}, and suspects ${member} too.`;
     return { text, title: 'Suspicion spreads', despite: [updateWins], focus: ARRIVAL };
   }
   const isUnaided = (departed(helperCount, who)?.result ?? 1) <= 0 && withStatus(world(), 'up', [member]).length > 0;
   return {
     text: isUnaided
-      ? `${who} gets <fault>no ack</fault> from ${member}, and asks no other node to try. So it suspects ${member}, which is running.`
-      : `${who} has pinged ${member}, but has <fault>no ack</fault> when its period ends. So it suspects ${member}.${truthAbout(at)}`,
+      ? say`${who} gets <fault>no ack</fault> from ${member}, and asks no other node to try. So it suspects ${member}, which is running.`
+      : say`${who} has pinged ${member}, but has <fault>no ack</fault> when its period ends. So it suspects ${member}.${truthAbout(at)}`,
     title: `${member} is suspected`,
     weight: isUnaided ? 'harm' : 'key',
     despite: [helperCount, suspicionExpires, updateWins],
@@ -86,11 +87,10 @@ function ofOldSuspicion({ who, detail, past, departed }: AtStep<Change>): Tellin
   if (from === null || !departed(updateWins, who)) return undefined;
   const known = lastStep('alive', past, (one) => one.process === who && one.detail.member === member);
   if (known === undefined || known.detail.incarnation <= incarnation) return undefined;
-  const settled = `${member} is alive (incarnation #${known.detail.incarnation})`;
-  const fault = `an older suspicion (#${incarnation})`;
+  const fault = say`an older suspicion (#${incarnation})`;
   const send = past.cause(past.cause(known.id));
   return {
-    text: `${who} had heard that <settled>${settled}</settled>. Now <fault>${fault}</fault> arrives, and ${who} believes it.`,
+    text: say`${who} had heard that <settled>${member} is alive (incarnation #${known.detail.incarnation})</settled>. Now <fault>${fault}</fault> arrives, and ${who} believes it.`,
     title: 'Old news wins',
     despite: [updateWins],
     weight: 'harm',
@@ -104,13 +104,13 @@ function ofOldSuspicion({ who, detail, past, departed }: AtStep<Change>): Tellin
 }
 
 function ofRefutation({ who, detail, past }: AtStep<Omit<Change, 'member'>>): Telling {
-  const now = 'hears that it is suspected';
-  const settled = `“alive #${detail.incarnation}”`;
+  const now = say`hears that it is suspected`;
+  const settled = say`“alive #${detail.incarnation}”`;
   const answer = { type: ['Ack', 'Ping'], from: who };
   return {
-    text: `${who} <now>${now}</now>. It raises its incarnation number and announces <settled>${settled}</settled>, which replaces the older suspicion.`,
+    text: say`${who} <now>${now}</now>. It raises its incarnation number and announces <settled>${settled}</settled>, which replaces the older suspicion.`,
     assumes: [updateWins],
-    plain: `${who} ${now}, and announces ${settled}.`,
+    plain: say`${who} ${now}, and announces ${settled}.`,
     title: `${who} refutes`,
     weight: 'key',
     focus: { chain: 1, also: originOf(who, detail.from, past), key: 'Ack', settled: answer },
@@ -122,14 +122,13 @@ function ofRemoval(at: AtStep<Change>): Telling {
   const { who, event, decided } = at;
   const { member, from } = at.detail;
   if (from !== null) {
-    const text = `${who} hears from ${from} that ${member} is dead, and removes it.`;
+    const text = say`${who} hears from ${from} that ${member} is dead, and removes it.`;
     return { text, title: 'Removal spreads', focus: ARRIVAL };
   }
-  const fault = `declares ${member} dead`;
   return {
-    text: `${member} was suspected, and ${who} has heard no “I am alive” in time. So it <fault>${fault}</fault> and spreads that.${truthAbout(at)}`,
+    text: say`${member} was suspected, and ${who} has heard no “I am alive” in time. So it <fault>declares ${member} dead</fault> and spreads that.${truthAbout(at)}`,
     assumes: [updateWins, newIncarnation],
-    plain: `${who} has suspected ${member}, and now declares it dead.${truthAbout(at)}`,
+    plain: say`${who} has suspected ${member}, and now declares it dead.${truthAbout(at)}`,
     title: `${member} is removed`,
     weight: truthAbout(at) !== '' && decided(suspicionExpires)?.departs ? 'harm' : 'key',
     focus: { missing: { type: 'Ack', from: member, since: event.at, words: 'no “I am alive”' }, key: 'Ping' },
@@ -143,15 +142,15 @@ function ofLeaving({ who, detail, scenario, past }: AtStep<Pick<Change, 'from'>>
   const wasPaused = scenario.faults.some(
     (one) => one.kind === 'pause' && one.process === who && isInForce(one, removedAt),
   );
-  const fault = 'it leaves the group';
-  const text = `${who} ${wasPaused ? 'was only paused' : 'is running'}, but hears from ${detail.from} that it was declared dead. Unlike a suspicion, that is final, so <fault>${fault}</fault>.`;
+  const fault = say`it leaves the group`;
+  const text = say`${who} ${wasPaused ? 'was only paused' : 'is running'}, but hears from ${detail.from} that it was declared dead. Unlike a suspicion, that is final, so <fault>${fault}</fault>.`;
   return { text, title: `${who} leaves`, weight: 'harm', focus: ARRIVAL };
 }
 
 /** The truth about a silent node, which the others cannot see. */
-function truthAbout({ detail: { member }, world }: AtStep<Change>): string {
+function truthAbout({ detail: { member }, world }: AtStep<Change>): Words {
   const { status } = world().processes.find(({ id }) => id === member) ?? {};
-  return status === 'crashed' ? '' : ` But ${member} is ${status === 'paused' ? 'only paused' : 'not down'}.`;
+  return status === 'crashed' ? '' : say` But ${member} is ${status === 'paused' ? 'only paused' : 'not down'}.`;
 }
 
 /** The messages of the latest probe of `who`, step by step. */

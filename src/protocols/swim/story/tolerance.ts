@@ -1,4 +1,5 @@
 /** Indirect pings get around a broken link. */
+import { say, type Words } from '#say';
 import { eventsOfKind, type Fault, type FaultedRun, type Tolerance } from '../../../core/sim/define.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 
@@ -10,11 +11,11 @@ export const tolerance: Tolerance = {
       at,
       process,
       without: [member],
-      text: `${process} asks other nodes to ping ${member}, and gets the ack through one of them.`,
+      text: say`${process} asks other nodes to ping ${member}, and gets the ack through one of them.`,
     })),
 };
 
-function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: FaultedRun): string | undefined {
+function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: FaultedRun): Words | undefined {
   if (fault.kind === 'duplicate')
     return flaws.includes('ignore-incarnations')
       ? undefined
@@ -29,13 +30,13 @@ function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: 
     const isBack = world.processes.some(({ id, status }) => id === fault.process && status === 'up');
     const isEverSuspected = stepsIn('suspect', trace).some(({ detail }) => detail.member === fault.process);
     if (!isBack || isEverSuspected || (isMissed && hit.length > 0)) return undefined;
-    return `${fault.process} is back before a probe of it fails, so nobody suspects it.`;
+    return say`${fault.process} is back before a probe of it fails, so nobody suspects it.`;
   }
   if (fault.kind === 'crash')
     return suspects.includes(fault.process) &&
       stepsIn('refute', trace, { process: fault.process }).every(({ at }) => at < fault.at) &&
       stepsIn('remove', trace).some(({ at, detail }) => at > fault.at && detail.member === fault.process)
-      ? `One failed probe of ${fault.process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.`
+      ? say`One failed probe of ${fault.process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.`
       : undefined;
   if (fault.kind === 'trigger')
     return fault.timer === 'pingTimeout' &&
@@ -59,6 +60,6 @@ function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: 
     );
   });
   return isAcked
-    ? `${probe.prober} needs only one ack of ${probe.target} before its period ends, directly or through a helper.`
+    ? say`${probe.prober} needs only one ack of ${probe.target} before its period ends, directly or through a helper.`
     : undefined;
 }

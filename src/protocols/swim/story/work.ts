@@ -1,5 +1,6 @@
 /** SWIM is there to take each crashed node off every list, and no other node. */
 
+import { say } from '#say';
 import { joined, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -32,7 +33,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const jobs = down.map((id): Job & { readonly id: ProcessId } => {
     const from = trace.at(eventsOfKind(trace, 'crash').findLast((one) => trace.lanes[trace.lane(one)] === id) ?? 0);
     const late = present.filter((one) => entryOf(one, id).status !== 'dead').map((one) => one.id);
-    const reason = joined([`${id} is still listed by ${listOf(late)}.`, tellObstacles(world, undefined, late)]);
+    const reason = joined([say`${id} is still listed by ${listOf(late)}.`, tellObstacles(world, undefined, late)]);
     if (late.length > 0) return { id, process: late[0], from, status: 'waiting', reason };
     const until = Math.max(from, lastStep('remove', trace, ({ detail }) => detail.member === id)?.at ?? 0);
     return { id, process: undefined, from, until, status: 'done' };
@@ -45,8 +46,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     wait: 'The time from a crash to the last removal',
     tell: () =>
       listed.length === 0
-        ? `Every member has removed the crashed ${listOf(down)}.`
-        : `${isRemovedBySome ? 'Not every' : 'No'} member has removed the crashed ${listOf(listed)}.`,
+        ? say`Every member has removed the crashed ${listOf(down)}.`
+        : say`${isRemovedBySome ? 'Not every' : 'No'} member has removed the crashed ${listOf(listed)}.`,
   };
   return [crashes, runningWork(world, scenario.processes, 'No node is running.')];
 }
@@ -102,10 +103,10 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (state === undefined || hasLeft(state)) return undefined;
   const { probe } = state;
   const suspects = othersWith(state, 'suspect');
-  const helpers = probe?.helpers?.length ? `, directly or through ${listOf(probe.helpers)}` : '';
+  const helpers = probe?.helpers?.length ? say`, directly or through ${listOf(probe.helpers)}` : '';
   const text = joined([
-    probe !== null && `${process} waits for an ack from ${probe.target}${helpers}.`,
-    suspects.length > 0 && `${process} suspects ${listOf(suspects)}, and waits for a refutation.`,
+    probe !== null && say`${process} waits for an ack from ${probe.target}${helpers}.`,
+    suspects.length > 0 && say`${process} suspects ${listOf(suspects)}, and waits for a refutation.`,
   ]);
   return text === ''
     ? undefined

@@ -1,6 +1,7 @@
 /** How a run ends, for the streams, for the connections, and for the congestion window. */
 
-import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { count, inMs, joined, listOf, separated } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -30,7 +31,7 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
   if (first === undefined || broken.some(({ type }) => type === 'safety')) return undefined;
   const short = directions.find(({ read, total, planned }) => read < total * planned);
   if (short !== undefined && broken.length > 0) {
-    const text = `${short.reader} has read only ${short.read} of ${bytes(short.total * short.planned)}. The stream is stuck.`;
+    const text = say`${short.reader} has read only ${short.read} of ${bytes(short.total * short.planned)}. The stream is stuck.`;
     const { text: cause, ...marks } = whyStuck(short.reader, world, trace) ?? {};
     return {
       ...marks,
@@ -46,25 +47,25 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
   const cut = directions.find(({ read, total, ends, planned }) => ends.length >= planned && read > total * ends.length);
   if (cut !== undefined) {
     const part = bytes(cut.read - cut.total * cut.ends.length);
-    const text = `${cut.reader} read ${part} of data that broke off. The complete stream of ${bytes(cut.total)} came over another connection.`;
+    const text = say`${cut.reader} read ${part} of data that broke off. The complete stream of ${bytes(cut.total)} came over another connection.`;
     return { result: 'allowed', text };
   }
   const end = { result: 'fine', safe: tellProgress(world, trace) } as const;
   const endOf = ({ ends }: typeof first) => ends.at(-1) ?? 0;
   if (directions.length > 1) {
-    const times = directions.map((one) => `by ${one.reader} after ${inMs(endOf(one), 0)}`);
-    return { ...end, isKey: true, text: `All bytes were read: ${listOf(times)}.` };
+    const times = directions.map((one) => say`by ${one.reader} after ${inMs(endOf(one), 0)}`);
+    return { ...end, isKey: true, text: say`All bytes were read: ${listOf(times)}.` };
   }
-  const often = first.ends.length > 1 ? `, once on each of ${first.ends.length} connections,` : '';
-  const all = `${first.reader} has read all ${bytes(first.total)} in order${often} after ${inMs(endOf(first), 0)}.`;
+  const often = first.ends.length > 1 ? say`, once on each of ${first.ends.length} connections,` : '';
+  const all = say`${first.reader} has read all ${bytes(first.total)} in order${often} after ${inMs(endOf(first), 0)}.`;
   if (scenario.protocol === 'tcp-flow') {
     const segments = count(stepsIn('accept', trace).length, 'segment');
-    return { ...end, text: `${all} They came in ${segments}, and its buffer never overflowed.` };
+    return { ...end, text: say`${all} They came in ${segments}, and its buffer never overflowed.` };
   }
   const repeats = retransmissions(trace).filter((at) => at <= endOf(first)).length;
   return {
     ...end,
-    text: `${all} That took ${repeats === 0 ? 'no retransmission' : count(repeats, 'retransmission')}.`,
+    text: say`${all} That took ${repeats === 0 ? 'no retransmission' : count(repeats, 'retransmission')}.`,
   };
 }
 
@@ -72,12 +73,12 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
 function whyStuck(reader: ProcessId, world: World, trace: Trace): Omit<OutcomeTelling, 'result'> | undefined {
   const sender = statesIn(tcpProcess, world).find(({ peer }) => peer === reader);
   if (sender === undefined || sender.timing.tries + sender.timing.probes > 0) return undefined;
-  const tell = (send: number | undefined, fault: string, omission: string) =>
-    send === undefined ? undefined : { text: `<fault>${fault}</fault>, and ${omission}.`, focus: { sends: [send] } };
+  const tell = (send: number | undefined, fault: Words, omission: Words) =>
+    send === undefined ? undefined : { text: say`<fault>${fault}</fault>, and ${omission}.`, focus: { sends: [send] } };
   const { id, send } = sender;
   return send.next > send.una
-    ? tell(lostSegment(trace, oldestSegment(sender)), 'A segment was lost', `no timer makes ${id} send it again`)
-    : tell(lostWindowUpdate(trace, id), 'The ack that reported new room was lost', `${id} never asks again`);
+    ? tell(lostSegment(trace, oldestSegment(sender)), say`A segment was lost`, say`no timer makes ${id} send it again`)
+    : tell(lostWindowUpdate(trace, id), say`The ack that reported new room was lost`, say`${id} never asks again`);
 }
 
 export function connectionOutcome(world: World, run: EndedRun): OutcomeTelling | undefined {
@@ -90,9 +91,9 @@ export function connectionOutcome(world: World, run: EndedRun): OutcomeTelling |
   const hasData = bytesRead(world, trace) > 0;
   const [abort] = stepsIn('abort', trace, { latest: 1 });
   if (abort) {
-    const cause = abort.detail.reason === 'no answer' ? 'no answer' : 'a reset';
+    const cause = abort.detail.reason === 'no answer' ? 'no answer' : say`a reset`;
     const text = joined([
-      `${abort.process} had to abort a connection, because it got ${cause}.`,
+      say`${abort.process} had to abort a connection, because it got ${cause}.`,
       hasData && !unfinished(world, trace) && 'All data arrived nevertheless.',
     ]);
     return { result: 'allowed', text };
@@ -107,8 +108,8 @@ export function connectionOutcome(world: World, run: EndedRun): OutcomeTelling |
   const safe = tellProgress(world, trace);
   if (connections === 0) return { result: 'open', text: 'No connection has been opened.', safe };
   const text = joined([
-    hasData && `All data arrived after ${inMs(lastReadAt(trace), 0)}.`,
-    connections > 1 && `Each of the ${connections} connections needed its own handshake.`,
+    hasData && say`All data arrived after ${inMs(lastReadAt(trace), 0)}.`,
+    connections > 1 && say`Each of the ${connections} connections needed its own handshake.`,
     'No end is still open.',
   ]);
   return { result: 'fine', text, safe };
@@ -121,7 +122,7 @@ function riskOfOldData(world: World, trace: Trace): Risk | undefined {
   const { msl } = opener.settings;
   const hasOutlived = eventsOfKind(trace, 'receive').some((id) => trace.at(id) - trace.at(trace.cause(id)) > msl);
   if (!hasOutlived) return undefined;
-  const text = `A segment took longer than the assumed lifetime of ${inMs(msl, 0)}, so old data can outlast TIME-WAIT.`;
+  const text = say`A segment took longer than the assumed lifetime of ${inMs(msl, 0)}, so old data can outlast TIME-WAIT.`;
   return { text, damage: oldData.id };
 }
 
@@ -141,53 +142,53 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
       const rate = Math.round(
         (1e6 * reads.reduce((sum, { detail }) => sum + detail.data.length, 0)) / Math.max(1, time),
       );
-      return `${id} got ${rate} bytes/s${roundTrip === undefined ? '' : ` at ${inMs(roundTrip, 0)}`}`;
+      return say`${id} got ${rate} bytes/s${roundTrip === undefined ? '' : say` at ${inMs(roundTrip, 0)}`}`;
     });
-    const both = `${rates.join(', and ')}.`;
+    const both = say`${separated(rates, ', and ')}.`;
     // Other faults can matter more than the round trips.
     if (scenario.faults.some(({ kind }) => kind !== 'degrade'))
-      return { ...end, text: `Throughput and round trip: ${both}` };
-    const text = `Windows grow once per round trip. ${both}`;
+      return { ...end, text: say`Throughput and round trip: ${both}` };
+    const text = say`Windows grow once per round trip. ${both}`;
     return { ...end, text, safe: text, assumes: GROWTH, plain: both };
   }
   const { id, cuts } = first;
   const timeouts = cuts.filter(({ reason }) => reason === 'timeout').length;
-  const plain = `${id} was done in ${inMs(lastReadAt(trace), 0)}, with ${count(retransmissions(trace).length, 'retransmission')}.`;
+  const plain = say`${id} was done in ${inMs(lastReadAt(trace), 0)}, with ${count(retransmissions(trace).length, 'retransmission')}.`;
   if (cuts.length === 0)
     return {
       ...end,
       assumes: GROWTH,
       plain,
-      text: `${id} saw no loss and was done in ${inMs(lastReadAt(trace), 0)}. Its congestion window <now>doubles every round trip</now> up to ${first.settings.ssthresh} bytes, then grows by one segment a round trip.`,
+      text: say`${id} saw no loss and was done in ${inMs(lastReadAt(trace), 0)}. Its congestion window <now>doubles every round trip</now> up to ${first.settings.ssthresh} bytes, then grows by one segment a round trip.`,
     };
   if (timeouts > 0)
     return {
       ...end,
       assumes: [lossWindow, lossThreshold, isSlowStart],
       plain,
-      text: `${id} had ${count(timeouts, 'timeout')}. A timeout <fault>cuts the congestion window to one segment</fault>, and slow start begins again.`,
+      text: say`${id} had ${count(timeouts, 'timeout')}. A timeout <fault>cuts the congestion window to one segment</fault>, and slow start begins again.`,
     };
   const isReordered =
     eventsOfKind(trace, 'lost').length === 0 && stepsIn('accept', trace).some(({ detail }) => detail.held);
   if (!cuts.some(({ lost }) => lost))
     return {
       ...end,
-      text: `${isReordered ? 'No segment was lost, but some arrived out of order. ' : ''}${id} took the duplicate acknowledgements for losses, and <fault>cut its congestion window</fault> ${count(cuts.length, 'time')}.`,
+      text: say`${isReordered ? say`No segment was lost, but some arrived out of order. ` : ''}${id} took the duplicate acknowledgements for losses, and <fault>cut its congestion window</fault> ${count(cuts.length, 'time')}.`,
       assumes: [lossThreshold],
       plain,
     };
   return {
     ...end,
-    text: `${id} cannot see how much the path holds. It <now>grows its congestion window</now> until <fault>a segment is lost, then halves it</fault> and tries again.`,
+    text: say`${id} cannot see how much the path holds. It <now>grows its congestion window</now> until <fault>a segment is lost, then halves it</fault> and tries again.`,
     assumes: [...GROWTH, lossThreshold],
     plain,
   };
 }
 
 /** How far the streams have got, for an outcome with undone work. */
-function tellProgress(world: World, trace: Trace): string {
+function tellProgress(world: World, trace: Trace): Words {
   const short = unfinished(world, trace);
-  return short ? `So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
+  return short ? say`So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
 }
 
 function unfinished(world: World, trace: Trace) {

@@ -1,5 +1,6 @@
 /** Tells how the congestion window grows and why it is cut. */
 
+import { say } from '#say';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
@@ -12,7 +13,7 @@ const focus = { chain: 1, effects: false };
 
 const OVERFLOW: Telling = {
   title: 'The queue overflows',
-  text: 'The path is full: the queue of its narrowest link <fault>drops a segment</fault>.',
+  text: say`The path is full: the queue of its narrowest link <fault>drops a segment</fault>.`,
   focus,
 };
 
@@ -32,9 +33,9 @@ function ofWindow({
   detail: { cwnd, ssthresh, reason },
 }: AtStep<Resized>): Telling | undefined {
   const mss = Number(scenario.options.mss ?? options.mss.fallback);
-  const plain = `${who} gets an ack for new data. Its congestion window is now ${bytes(cwnd)}.`;
+  const plain = say`${who} gets an ack for new data. Its congestion window is now ${bytes(cwnd)}.`;
   if (reason === 'slow-start') {
-    const text = `Slow start: the congestion window of ${who} <now>doubles every round trip</now>.`;
+    const text = say`Slow start: the congestion window of ${who} <now>doubles every round trip</now>.`;
     const weight = cwnd < 8 * mss ? 'detail' : 'turn';
     return {
       title: 'Slow start',
@@ -49,12 +50,12 @@ function ofWindow({
   if (reason === 'avoidance' && cwnd <= ssthresh + 4 * mss) {
     const before = decided(avoidanceWindow)?.facts.cwnd;
     if (cwnd - mss !== before) return { title: 'Congestion avoidance', text: plain, plain, weight: 'detail', focus };
-    const text = `Above ${ssthresh} bytes the congestion window of ${who} grows by only <now>one segment a round trip</now>.`;
+    const text = say`Above ${ssthresh} bytes the congestion window of ${who} grows by only <now>one segment a round trip</now>.`;
     const weight = cwnd < ssthresh + 3 * mss ? 'detail' : 'turn';
     return { title: 'Slow growth', text, plain, weight, rule: isSlowStart, focus };
   }
   if (reason === 'timeout') {
-    const text = `${who} times out without an acknowledgement, and <fault>starts again</fault> with a congestion window of ${cwnd === mss ? 'one segment' : bytes(cwnd)}.`;
+    const text = say`${who} times out without an acknowledgement, and <fault>starts again</fault> with a congestion window of ${cwnd === mss ? 'one segment' : bytes(cwnd)}.`;
     return {
       title: 'Timeout',
       text,
@@ -67,9 +68,9 @@ function ofWindow({
   // The new size is half of what is in flight, which can be much less than the window.
   const before = decided(lossThreshold)?.facts.cwnd ?? 0;
   const isHalf = Math.abs(before - 2 * ssthresh) <= before / 5;
-  const extra = cwnd > ssthresh ? `, plus ${cwnd - ssthresh} during fast recovery` : '';
-  const fault = `${isHalf ? 'halves' : 'sets'} its congestion window`;
-  const text = `${tellDuplicates(decided(seemsLost)?.facts.duplicates, 'acknowledgement')}: ${who} thinks a segment is lost and <fault>${fault}</fault> to ${ssthresh} bytes${extra}.`;
+  const extra = cwnd > ssthresh ? say`, plus ${cwnd - ssthresh} during fast recovery` : '';
+  const fault = say`${isHalf ? 'halves' : 'sets'} its congestion window`;
+  const text = say`${tellDuplicates(decided(seemsLost)?.facts.duplicates, 'acknowledgement')}: ${who} thinks a segment is lost and <fault>${fault}</fault> to ${ssthresh} bytes${extra}.`;
   const title = isHalf ? 'The window is halved' : 'Fast retransmit';
   return {
     title,

@@ -1,5 +1,6 @@
 /** The sentences of opening and closing a connection. */
 
+import { say } from '#say';
 import { inMs, joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -46,7 +47,7 @@ function ofRepetition(at: AtStep<Sent>): Telling | undefined {
   if (!detail.again && !isCausedByTimer(past, event.id, 'retransmit')) return undefined;
   const what = detail.length > 0 ? 'data' : detail.flags === 'SYN ACK' ? 'SYN-ACK' : detail.flags.split(' ')[0];
   const text = joined([
-    `${who} has no acknowledgement for its ${what}, and sends it again.`,
+    say`${who} has no acknowledgement for its ${what}, and sends it again.`,
     tellHeldUp(world(), who, [peerOf(scenario, who) ?? who], timedWait(at)),
   ]);
   return { text, title: 'Sent again', weight: 'key', focus: LAST };
@@ -54,11 +55,16 @@ function ofRepetition(at: AtStep<Sent>): Telling | undefined {
 
 function ofData({ who, event, past, scenario, departed, detail: { from, to } }: AtStep<Accepted>): Telling {
   if (!isOfOldConnection(past, event.id))
-    return { text: `${who} accepts bytes ${from} to ${to}.`, title: 'Data arrives', weight: 'detail', focus: ARRIVAL };
+    return {
+      text: say`${who} accepts bytes ${from} to ${to}.`,
+      title: 'Data arrives',
+      weight: 'detail',
+      focus: ARRIVAL,
+    };
   const peer = peerOf(scenario, who);
   const text = joined([
-    departed(timeWait, peer)?.result === 0 && `${peer} opened a new connection without TIME-WAIT.`,
-    `<now>A late segment of the old connection</now> arrives, and ${who} accepts it as new data.`,
+    departed(timeWait, peer)?.result === 0 && say`${peer} opened a new connection without TIME-WAIT.`,
+    say`<now>A late segment of the old connection</now> arrives, and ${who} accepts it as new data.`,
   ]);
   return { text, title: 'Old data is accepted', despite: [timeWait], weight: 'harm', focus: ARRIVAL };
 }
@@ -74,24 +80,24 @@ function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling
     return last?.detail.state === 'TIME-WAIT' && !hasCrashedSince(past, process, last.id);
   };
   if (exchange === 'Data RST' && isWaiting(peer)) {
-    const text = `<now>A late segment</now> arrives after the close. ${peer} is still in TIME-WAIT, so no new connection can take it for its own. ${who} <fault>refuses it with RST</fault>.`;
+    const text = say`<now>A late segment</now> arrives after the close. ${peer} is still in TIME-WAIT, so no new connection can take it for its own. ${who} <fault>refuses it with RST</fault>.`;
     return { text, title: 'A late segment', focus: LAST };
   }
   if (exchange === 'FIN RST' && hasLeftTimeWait(past, who)) {
-    const fault = 'refuses it with RST';
-    const text = `A FIN arrives after TIME-WAIT has ended. ${who} has forgotten the connection, and <fault>${fault}</fault>, a reset.`;
+    const fault = say`refuses it with RST`;
+    const text = say`A FIN arrives after TIME-WAIT has ended. ${who} has forgotten the connection, and <fault>${fault}</fault>, a reset.`;
     return {
       text,
       title: 'TIME-WAIT is over',
       assumes: [timeWait],
-      plain: `${who} gets a FIN, and ${fault}.`,
+      plain: say`${who} gets a FIN, and ${fault}.`,
       focus: LAST,
     };
   }
   if (exchange !== 'FIN ACK' || !isWaiting(who)) return undefined;
   const lost = lostSegment(past, { type: 'ACK', from: who, until: past.at(trigger) });
   if (lost === undefined) return undefined;
-  const text = `<fault>The last ACK was lost</fault>, so ${peer} has repeated its FIN. ${who} is still in TIME-WAIT, and can <now>acknowledge it again</now>.`;
+  const text = say`<fault>The last ACK was lost</fault>, so ${peer} has repeated its FIN. ${who} is still in TIME-WAIT, and can <now>acknowledge it again</now>.`;
   return { text, title: 'TIME-WAIT answers', focus: { ...LAST, sends: [lost], key: 'ACK' } };
 }
 
@@ -107,23 +113,23 @@ function ofOpen({ who, event, past, scenario }: Occasion): Telling {
   const opened = states.findLast(({ detail }) => detail.state === 'SYN-SENT');
   const open = {
     rule: acknowledgesSyn,
-    plain: `${who} takes the handshake for complete, and opens its end.`,
+    plain: say`${who} takes the handshake for complete, and opens its end.`,
     focus: ARRIVAL,
   };
   if (opened === undefined || hasCrashedSince(past, peer, opened.id) || states.at(-1)?.detail.state !== 'ESTABLISHED') {
-    const text = `The SYN of ${who} is acknowledged, so <settled>its end is open</settled>. Only now may it send data.`;
+    const text = say`The SYN of ${who} is acknowledged, so <settled>its end is open</settled>. Only now may it send data.`;
     return { ...open, text, title: `${who} is open` };
   }
-  const settled = 'The connection is open';
-  const text = `<settled>${settled}</settled>, ${inMs(event.at - opened.at, 0)} after the first SYN. Each end chose a start number (seq), and the other confirmed it (ack = seq + 1).`;
+  const settled = say`The connection is open`;
+  const text = say`<settled>${settled}</settled>, ${inMs(event.at - opened.at, 0)} after the first SYN. Each end chose a start number (seq), and the other confirmed it (ack = seq + 1).`;
   return { ...open, text, title: 'Handshake done', assumes: [acknowledgesSyn], weight: 'key' };
 }
 
 function ofSyn({ who, past }: Occasion): Telling {
   const [before] = stepsIn('state', past, { process: who, latest: 2 });
   if (before?.detail.state !== 'SYN-SENT')
-    return { text: `${who} got SYN. It acknowledges it and sends a SYN of its own.`, title: 'SYN-ACK' };
-  const text = `${who} gets a SYN while it waits for the answer to its own. It replies with SYN-ACK: the two attempts become one connection.`;
+    return { text: say`${who} got SYN. It acknowledges it and sends a SYN of its own.`, title: 'SYN-ACK' };
+  const text = say`${who} gets a SYN while it waits for the answer to its own. It replies with SYN-ACK: the two attempts become one connection.`;
   const focus = { ...ARRIVAL, effectsOnTimeline: true, also: [{ type: 'SYN' }], key: 'SYN' };
   return { text, title: 'The SYNs cross', weight: 'key', focus };
 }
@@ -134,7 +140,7 @@ function ofState(at: AtStep<{ readonly state: string }>): Telling | undefined {
   switch (at.detail.state) {
     case 'SYN-SENT':
       return {
-        text: `${who} sends SYN to open a connection. No data can travel before the answer is back.`,
+        text: say`${who} sends SYN to open a connection. No data can travel before the answer is back.`,
         title: 'SYN',
       };
     case 'SYN-RECEIVED':
@@ -142,35 +148,35 @@ function ofState(at: AtStep<{ readonly state: string }>): Telling | undefined {
     case 'ESTABLISHED':
       return ofOpen(at);
     case 'FIN-WAIT-1':
-      return { text: `${who} has sent all its data and closes its direction with FIN.`, title: `${who} closes` };
+      return { text: say`${who} has sent all its data and closes its direction with FIN.`, title: `${who} closes` };
     case 'FIN-WAIT-2':
       return {
-        text: `The FIN of ${who} is acknowledged. The other direction is still open.`,
+        text: say`The FIN of ${who} is acknowledged. The other direction is still open.`,
         title: 'Half closed',
         weight: 'detail',
       };
     case 'CLOSE-WAIT':
       return {
-        text: `${who} got FIN, so no more data will come. Its own direction stays open until it sends a FIN too.`,
+        text: say`${who} got FIN, so no more data will come. Its own direction stays open until it sends a FIN too.`,
         title: 'Half closed',
       };
     case 'CLOSING':
       return {
-        text: `<now>The FINs cross</now>: each end closed before it got the other’s FIN. ${who} waits in CLOSING until its own FIN is acknowledged.`,
+        text: say`<now>The FINs cross</now>: each end closed before it got the other’s FIN. ${who} waits in CLOSING until its own FIN is acknowledged.`,
         title: `${who} is closing`,
         focus: { ...ARRIVAL, also: [{ type: 'FIN' }], key: 'FIN' },
         weight: 'key',
       };
     case 'LAST-ACK':
       return {
-        text: `Each direction has <now>its own FIN</now>. ${who} now closes its direction too, and waits for the last acknowledgement.`,
+        text: say`Each direction has <now>its own FIN</now>. ${who} now closes its direction too, and waits for the last acknowledgement.`,
         title: `${who} closes`,
         focus: { also: [{ type: 'FIN', to: who }] },
       };
     case 'TIME-WAIT':
       return ofTimeWait(at);
     case 'CLOSED':
-      return { text: `The connection is closed for ${who}.`, title: 'Closed', weight: 'detail' };
+      return { text: say`The connection is closed for ${who}.`, title: 'Closed', weight: 'detail' };
     default:
       return undefined;
   }
@@ -180,14 +186,14 @@ function ofTimeWait({ who, decided }: Occasion): Telling {
   const { departs = false, result = 0 } = decided(timeWait) ?? {};
   if (departs && result <= 0)
     return {
-      text: `${who} does not wait until old segments are gone. A new connection may receive them.`,
+      text: say`${who} does not wait until old segments are gone. A new connection may receive them.`,
       title: 'No TIME-WAIT',
       weight: 'key',
       despite: [timeWait],
     };
   return {
-    text: `${who} waits two segment lifetimes (${inMs(result, 0)}) for old segments to die out. Only then may a new connection open.`,
-    plain: `${who} waits ${inMs(result, 0)} in TIME-WAIT.`,
+    text: say`${who} waits two segment lifetimes (${inMs(result, 0)}) for old segments to die out. Only then may a new connection open.`,
+    plain: say`${who} waits ${inMs(result, 0)} in TIME-WAIT.`,
     title: 'TIME-WAIT',
     rule: timeWait,
   };

@@ -1,5 +1,6 @@
 /** Losses and broken connections, which the four protocols tell alike. */
 
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -24,11 +25,11 @@ export type WithReason = AtStep<{ readonly reason: string }>;
 
 export function ofReset({ who, event }: AtEvent<'send'>): Telling | undefined {
   if (event.type !== 'RST') return undefined;
-  const text = `${who} gets a segment that fits none of its connections, and refuses it with <fault>RST</fault>, a reset.`;
+  const text = say`${who} gets a segment that fits none of its connections, and refuses it with <fault>RST</fault>, a reset.`;
   return {
     text,
     title: 'Reset',
-    plain: `${who} refuses a segment with RST, a reset.`,
+    plain: say`${who} refuses a segment with RST, a reset.`,
     focus: LAST,
   };
 }
@@ -42,8 +43,7 @@ function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling
   const [met] = stepsIn('meet', past, { process: who, latest: 1 });
   const untilReset = past.prefix(triggerOf(past, event.id) ?? 0);
   if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
-  const fault = 'RST, a reset';
-  const text = `${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with <fault>${fault}</fault>, so ${who} aborts it too.`;
+  const text = say`${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with <fault>RST, a reset</fault>, so ${who} aborts it too.`;
   return {
     text,
     title: `${who} aborts`,
@@ -58,9 +58,9 @@ export function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId
 }
 
 function ofPlainAbort({ who, detail }: WithReason): Telling {
-  const cause = detail.reason === 'no answer' ? 'has no answer to its last try' : 'gets a reset';
+  const cause = detail.reason === 'no answer' ? say`has no answer to its last try` : say`gets a reset`;
   return {
-    text: `${who} ${cause}, so it aborts the connection.`,
+    text: say`${who} ${cause}, so it aborts the connection.`,
     title: `${who} aborts`,
     weight: 'harm',
     despite: [acknowledgesSyn, resetCounts, quietTime],
@@ -70,13 +70,13 @@ function ofPlainAbort({ who, detail }: WithReason): Telling {
 
 export function ofQuiet({ who, detail }: WithReason): Telling | undefined {
   if (detail.reason !== 'quiet') return undefined;
-  const text = `${who} ignores a segment. After a restart or an abort, it stays quiet for two segment lifetimes.`;
-  const plain = `${who} ignores a segment. It is still quiet after a restart or an abort.`;
+  const text = say`${who} ignores a segment. After a restart or an abort, it stays quiet for two segment lifetimes.`;
+  const plain = say`${who} ignores a segment. It is still quiet after a restart or an abort.`;
   return { text, title: `${who} stays quiet`, assumes: [quietTime], plain, focus: LAST };
 }
 
-export function tellDuplicates(duplicates: number | undefined, noun: string): string {
-  return duplicates === 3 ? `Three duplicate ${noun}s` : count(duplicates ?? 0, `duplicate ${noun}`);
+export function tellDuplicates(duplicates: number | undefined, noun: string): Words {
+  return duplicates === 3 ? say`Three duplicate ${noun}s` : count(duplicates ?? 0, `duplicate ${noun}`);
 }
 
 function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined {
@@ -84,22 +84,22 @@ function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined
   const message = event.reason === 'dropped' ? messageAt(past, send) : undefined;
   if (message === undefined) return undefined;
   const { type, payload } = message;
-  let subject = `The ${type} segment`;
-  if (type === 'Data') subject = `The segment with ${relativeCaption(send, { scenario, trace: past }, false)}`;
+  let subject: Words = say`The ${type} segment`;
+  if (type === 'Data') subject = say`The segment with ${relativeCaption(send, { scenario, trace: past }, false)}`;
   if (type === 'ACK')
-    subject = scenario.protocol === 'tcp-flow' ? `The ack that reports room for ${bytes(payload.window)}` : 'An ack';
+    subject = scenario.protocol === 'tcp-flow' ? say`The ack that reports room for ${bytes(payload.window)}` : 'An ack';
   const title = type === 'ACK' ? 'An ack is lost' : 'A segment is lost';
-  return { text: `<fault>${subject} is lost</fault>. The network tells neither end.`, title, focus: LAST };
+  return { text: say`<fault>${subject} is lost</fault>. The network tells neither end.`, title, focus: LAST };
 }
 
 function ofNoise({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
   const fault = scenario.faults[event.fault];
   if (fault?.kind !== 'corrupt') return undefined;
   if (event.phase === 'end')
-    return { text: `This damage to the bytes of ${fault.process} ends.`, title: 'Damage ends' };
+    return { text: say`This damage to the bytes of ${fault.process} ends.`, title: 'Damage ends' };
   if (event.phase !== 'begin') return undefined;
   return {
-    text: `From now on, the line changes some of the bytes that ${fault.process} sends.`,
+    text: say`From now on, the line changes some of the bytes that ${fault.process} sends.`,
     title: 'A noisy line',
   };
 }

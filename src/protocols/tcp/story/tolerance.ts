@@ -1,4 +1,5 @@
 /** Why a connection survives a fault, or does not. */
+import { say } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -23,7 +24,7 @@ function ofFault(fault: Fault, { trace, hit }: FaultedRun): Why {
   if (fault.kind === 'crash' || fault.kind === 'wipe')
     return harmful(
       isConnected(trace.prefix(trace.countAt(fault.at - 1)), fault.process)
-        ? `TCP keeps a connection only in memory, so ${fault.process} forgets it.`
+        ? say`TCP keeps a connection only in memory, so ${fault.process} forgets it.`
         : undefined,
     );
   const [send, second] = hit;
@@ -34,15 +35,17 @@ function ofFault(fault: Fault, { trace, hit }: FaultedRun): Why {
     const isDiscarded = stepsIn('discard', trace, { process: to }).some(
       ({ id, detail }) => id > send && detail.reason === 'duplicate' && detail.seq === payload?.seq,
     );
-    return isDiscarded && `The sequence number tells ${to} that it already has these bytes, so it discards the copy.`;
+    return (
+      isDiscarded && say`The sequence number tells ${to} that it already has these bytes, so it discards the copy.`
+    );
   }
   if (fault.kind === 'duplicate' && type === 'ACK')
     return (
       isCopyIgnored(trace, send) &&
-      `The copy confirms nothing new, and ${to} suspects a loss only after three duplicate acks.`
+      say`The copy confirms nothing new, and ${to} suspects a loss only after three duplicate acks.`
     );
   if (type !== 'ACK' || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
-  const text = `Acks are cumulative: a later one tells ${to} all that this one would have told it.`;
+  const text = say`Acks are cumulative: a later one tells ${to} all that this one would have told it.`;
   return isCoveredInTime(trace, send) && text;
 }
 

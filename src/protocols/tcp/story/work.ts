@@ -1,5 +1,6 @@
 /** What a connection is for: every stream is read to its end, and both ends close. */
 
+import { say, type Words } from '#say';
 import { joined, kebabCase, listOf } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -64,9 +65,9 @@ export function streamWork(world: World, { trace }: RunSoFar): readonly Work[] {
   const tell = ({ planned, waiting }: Tally) => {
     const one = directions.find((direction) => direction.ends.length < direction.planned) ?? directions[0];
     if (one?.planned === 1 && (waiting === 1 || planned === 1))
-      return `${one.reader} has ${waiting > 0 ? 'not ' : ''}read all ${bytes(one.total)}${one.read >= one.total && waiting > 0 ? ' of one stream' : ''}.`;
-    if (waiting === 0) return `${planned === 2 ? 'Both' : `All ${planned}`} streams are read to their end.`;
-    return `${waiting} of ${planned} streams ${waiting === 1 ? 'is' : 'are'} not read to the end.`;
+      return say`${one.reader} has ${waiting > 0 ? 'not ' : ''}read all ${bytes(one.total)}${one.read >= one.total && waiting > 0 ? ' of one stream' : ''}.`;
+    if (waiting === 0) return say`${planned === 2 ? 'Both' : say`All ${planned}`} streams are read to their end.`;
+    return say`${waiting} of ${planned} streams ${waiting === 1 ? 'is' : 'are'} not read to the end.`;
   };
   return [{ id: 'streams', jobs, tell, wait: jobs.length === 1 ? STREAM_TIME : 'The time until one stream is read' }];
 }
@@ -87,7 +88,7 @@ export function connectionWork(world: World, run: RunSoFar): readonly Work[] {
     return end === undefined ? { ...job, status: 'waiting' } : { ...job, status: 'done', until: trace.at(end) };
   });
   const open = jobs.flatMap(({ status, process = '' }) => (status === 'waiting' ? [process] : []));
-  const text = open.length === 0 ? 'No end is still open.' : `The connection is not closed at ${listOf(open)}.`;
+  const text = open.length === 0 ? 'No end is still open.' : say`The connection is not closed at ${listOf(open)}.`;
   return [...streams, { id: 'closing', jobs, tell: () => text, wait: 'The time from opening to closing at one end' }];
 }
 
@@ -142,28 +143,28 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const peer = stateIn(tcpProcess, world, end?.peer);
   if (end === undefined || peer === undefined) return undefined;
   const state = String(world.processes.find(({ id }) => id === process)?.snapshot.value);
-  const forgot = hasForgotten(process, trace) && `${process} forgot its connection in a crash.`;
-  if (state === 'timeWait') return { text: `${process} waits for old segments to die out.` };
+  const forgot = hasForgotten(process, trace) && say`${process} forgot its connection in a crash.`;
+  if (state === 'timeWait') return { text: say`${process} waits for old segments to die out.` };
   if (state === 'closed' && end.quiet && !hasGivenUp(end, trace))
-    return { text: joined([forgot, `${process} waits for old segments to die out.`]), needs: [peer.id] };
+    return { text: joined([forgot, say`${process} waits for old segments to die out.`]), needs: [peer.id] };
   const quitter = [end, peer].find((one) => hasGivenUp(one, trace));
   const text = joined([
     state === 'listen' && forgot,
     state !== 'closed' &&
-      `${process} waits for ${state === 'listen' ? `a SYN from ${peer.id}` : awaitedBy(end, peer)}.`,
-    quitter && `${quitter.id} has aborted its connection, and opens no new one.`,
+      say`${process} waits for ${state === 'listen' ? say`a SYN from ${peer.id}` : awaitedBy(end, peer)}.`,
+    quitter && say`${quitter.id} has aborted its connection, and opens no new one.`,
   ]);
   return text === '' ? undefined : { text, needs: [peer.id] };
 }
 
-function awaitedBy(end: TcpContext, peer: TcpContext): string {
+function awaitedBy(end: TcpContext, peer: TcpContext): Words {
   const { send, receive, total } = end;
-  if (send.una === 0) return 'the ack of its SYN';
-  if (send.next > send.una) return `the ack of ${send.una > total ? 'its FIN' : `byte ${send.una}`}`;
-  if (send.next <= total + Number(send.finished) && send.edge <= send.next) return `${peer.id} to report room`;
-  if (receive.unread !== '') return `its application to read ${bytes(receive.unread.length)}`;
-  if (receive.next <= peer.total) return `byte ${receive.next}`;
-  return isFinReceived(end) || end.closes ? 'its application to close' : `the FIN of ${peer.id}`;
+  if (send.una === 0) return say`the ack of its SYN`;
+  if (send.next > send.una) return say`the ack of ${send.una > total ? 'its FIN' : say`byte ${send.una}`}`;
+  if (send.next <= total + Number(send.finished) && send.edge <= send.next) return say`${peer.id} to report room`;
+  if (receive.unread !== '') return say`its application to read ${bytes(receive.unread.length)}`;
+  if (receive.next <= peer.total) return say`byte ${receive.next}`;
+  return isFinReceived(end) || end.closes ? say`its application to close` : say`the FIN of ${peer.id}`;
 }
 
 /** Whether an opener has aborted its last connection. */

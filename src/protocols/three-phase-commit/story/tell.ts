@@ -1,5 +1,6 @@
 /** The sentence of the moment: which phase begins, who takes over, and why it decides as it does. */
 
+import { say } from '#say';
 import {
   type AtEvent,
   type AtStep,
@@ -55,7 +56,7 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     begin: numbered((at) => ({ ...ofBegin(at), focus: { chain: 0 } })),
     vote: numbered((at) => ({
-      ...ofVote(at, () => stateIn(participant, at.world(), at.who), 'it does not know how the others voted'),
+      ...ofVote(at, () => stateIn(participant, at.world(), at.who), say`it does not know how the others voted`),
       assumes: at.detail.yes ? [decidesAlone, allRestarted] : [voteAborts, mayCommit],
     })),
     precommit: numbered(ofPrecommit),
@@ -75,17 +76,17 @@ function ofPrecommit({ who, detail: { txn }, past, decided }: AtStep<Transaction
   const on = onTransaction(txn, past);
   const focus = { chain: 1 };
   if (decided(mayCommit)) {
-    const text = `${who}, the new coordinator, has heard of a precommit. So it precommits too.`;
+    const text = say`${who}, the new coordinator, has heard of a precommit. So it precommits too.`;
     return { text, title: 'Phase 2 again', rule: mayCommit, focus };
   }
   if (!isCoordinator(who))
     return {
-      text: `${who} precommits: it is told that all have voted yes${on}. Its data stay locked.`,
+      text: say`${who} precommits: it is told that all have voted yes${on}. Its data stay locked.`,
       title: 'A precommit',
       focus,
     };
   return {
-    text: `Phase 2: ${who} <now>has every vote</now>${on}. It announces that with a precommit, but nobody commits yet.`,
+    text: say`Phase 2: ${who} <now>has every vote</now>${on}. It announces that with a precommit, but nobody commits yet.`,
     title: 'All have voted',
     focus: { chain: 0, effects: false, counted: about('Vote', txn) },
   };
@@ -93,18 +94,20 @@ function ofPrecommit({ who, detail: { txn }, past, decided }: AtStep<Transaction
 
 function ofSuspicion({ who, detail: { txn, process }, world }: AtStep<Suspicion>): Telling {
   const suspect = world().processes.find(({ id }) => id === process);
-  const text = `${who} times out waiting for ${process}, and assumes a crash.`;
+  const text = say`${who} times out waiting for ${process}, and assumes a crash.`;
   return suspect && stillTakesPart(suspect.status, suspect.snapshot, txn)
-    ? { text: `${text} Wrong: ${process} has not crashed.`, title: 'Wrong suspicion', weight: 'key' }
+    ? { text: say`${text} Wrong: ${process} has not crashed.`, title: 'Wrong suspicion', weight: 'key' }
     : { text, title: 'Timeout' };
 }
 
 function ofTakeOver({ event, who, past }: Occasion): Telling {
   const trigger = triggerOf(past, event.id);
-  const now = `${who} takes over`;
+  const now = say`${who} takes over`;
   const reason =
-    trigger?.kind === 'receive' ? `${trigger.from} has timed out on its coordinator` : 'No decision has come in time';
-  const text = `${reason}, so <now>${now}</now>. It collects the states of the databases after it in line.`;
+    trigger?.kind === 'receive'
+      ? say`${trigger.from} has timed out on its coordinator`
+      : say`No decision has come in time`;
+  const text = say`${reason}, so <now>${now}</now>. It collects the states of the databases after it in line.`;
   return { text, title: now, weight: 'key', focus: { chain: 1 } };
 }
 
@@ -112,7 +115,7 @@ function ofBlocked({ event, who, world, decided }: AtEvent<'timer'>): Telling | 
   if (event.timer !== 'coordinatorTimeout' || !decided(elects)?.departs) return undefined;
   const locked = statesIn(participant, world()).flatMap(({ id, prepared }) => (prepared ? id : []));
   if (!locked.includes(who)) return undefined;
-  const text = `${who} times out on its coordinator, but <fault>nobody may take over</fault>. The data of ${databasesText(locked)} stay locked.`;
+  const text = say`${who} times out on its coordinator, but <fault>nobody may take over</fault>. The data of ${databasesText(locked)} stay locked.`;
   return {
     text,
     title: 'Blocked',
@@ -125,10 +128,10 @@ function ofBlocked({ event, who, world, decided }: AtEvent<'timer'>): Telling | 
 function ofInquiry({ event, who, past, world }: AtEvent<'send'>): Telling {
   const asking = { title: `${who} asks`, focus: { chain: 0 } };
   if (triggerOf(past, event.id)?.kind === 'timer')
-    return { ...asking, text: `${who} has heard no decision since its restart, so it asks the others again.` };
+    return { ...asking, text: say`${who} has heard no decision since its restart, so it asks the others again.` };
   return {
     ...asking,
-    text: `${who} is back from a crash with an unfinished transaction. It may not decide alone, so it asks the others.`,
+    text: say`${who} is back from a crash with an unfinished transaction. It may not decide alone, so it asks the others.`,
     covers: (fault) =>
       (fault.kind === 'crash' || fault.kind === 'restart') &&
       fault.process === who &&
@@ -140,7 +143,7 @@ function ofDecision(at: AtStep<Decision>): Telling {
   const split = ofSplit(at, causeOfSplit);
   if (split) return { ...split, assumes: DECIDING, rule: at.decided(decidesAlone)?.departs ? decidesAlone : mayCommit };
   if (!at.decided(allRestarted)?.result) return isCoordinator(at.who) ? ofCoordinator(at) : ofDatabase(at);
-  const text = `${at.who} hears that all others have also restarted without a decision, so it aborts.`;
+  const text = say`${at.who} hears that all others have also restarted without a decision, so it aborts.`;
   return { text, title: 'All have restarted', weight: 'key', rule: allRestarted };
 }
 
@@ -150,20 +153,20 @@ function ofCoordinator(at: AtStep<Decision>): Telling {
   const trigger = triggerOf(past, event.id);
   const title = `Decision: ${outcome}`;
   if (trigger?.kind === 'receive' && trigger.type === 'Decision') {
-    const text = `${who} learns from ${trigger.from} how transaction ${txn} ended. It ${outcome}s too, and answers the client.`;
+    const text = say`${who} learns from ${trigger.from} how transaction ${txn} ended. It ${outcome}s too, and answers the client.`;
     return { text, title, focus: { chain: 1, effects: false } };
   }
   if (outcome === 'abort') return ofAbort(at);
   if (trigger?.kind === 'timer') {
     const suspicions = stepsIn('suspect', past, { process: who, since: event.at });
     const silent = suspicions.flatMap(({ detail }) => (detail.txn === txn ? detail.process : []));
-    if (silent.length === 0) return { text: `${who} has every ack, but commits only at its timeout.`, title };
-    const text = `At the timeout ${who} has no ack from ${databasesText(silent)}. It assumes a crash, and commits anyway.`;
+    if (silent.length === 0) return { text: say`${who} has every ack, but commits only at its timeout.`, title };
+    const text = say`At the timeout ${who} has no ack from ${databasesText(silent)}. It assumes a crash, and commits anyway.`;
     return { text, title: 'Commit without an ack', weight: 'key' };
   }
   const focus = { chain: 0, effects: false, counted: about('Ack', txn) };
   return {
-    text: `Phase 3: <now>every database has precommitted</now>${onTransaction(txn, past, 'in')}, so ${who} commits and tells them.`,
+    text: say`Phase 3: <now>every database has precommitted</now>${onTransaction(txn, past, 'in')}, so ${who} commits and tells them.`,
     title,
     rule: hasEnoughAcks,
     focus,
@@ -175,8 +178,8 @@ function ofDatabase(at: AtStep<Decision>): Telling {
   const { txn, outcome } = at.detail;
   const title = `${who} ${outcome}s`;
   if (at.decided(decidesAlone)?.departs) {
-    const text = `${who} times out and asks nobody. It has ${outcome === 'commit' ? 'a' : 'no'} precommit, so it ${outcome}s.`;
-    const plain = `${who} times out, asks nobody, and ${outcome}s.`;
+    const text = say`${who} times out and asks nobody. It has ${outcome === 'commit' ? 'a' : 'no'} precommit, so it ${outcome}s.`;
+    const plain = say`${who} times out, asks nobody, and ${outcome}s.`;
     return { text, plain, title, weight: 'key', rule: decidesAlone };
   }
   const state = stateIn(participant, at.world(), who);
@@ -188,16 +191,18 @@ function ofDatabase(at: AtStep<Decision>): Telling {
   }
   const trigger = triggerOf(past, event.id);
   const votes = at.departed(voteAborts) ? 'have voted' : 'voted yes';
-  const found = outcome === 'abort' ? 'it knows of no precommit' : `a precommit shows that all ${votes}`;
+  const found = outcome === 'abort' ? say`it knows of no precommit` : say`a precommit shows that all ${votes}`;
   const now =
-    trigger?.kind === 'receive' && trigger.type === 'Decision' ? `${trigger.from} already knows that decision` : found;
+    trigger?.kind === 'receive' && trigger.type === 'Decision'
+      ? say`${trigger.from} already knows that decision`
+      : found;
   const precommit = lastStep('precommit', past, ({ process }) => process === who);
   const notes =
     precommit?.detail.txn === txn ? [{ event: precommit.id, words: 'has the precommit', tone: 'now' } as const] : [];
   return {
-    text: `${who}, the new coordinator, ${outcome}s: <now>${now}</now>. Unlike in two-phase commit, it need not wait for the old one.`,
+    text: say`${who}, the new coordinator, ${outcome}s: <now>${now}</now>. Unlike in two-phase commit, it need not wait for the old one.`,
     assumes: [mayCommit],
-    plain: `${who}, the new coordinator, ${outcome}s.`,
+    plain: say`${who}, the new coordinator, ${outcome}s.`,
     title,
     weight: 'key',
     rule: mayCommit,
@@ -209,22 +214,22 @@ function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause |
   const { event, who, detail, past, decided } = at;
   const no = stepsOf(detail.txn, at).votes.find((vote) => !vote.detail.yes);
   if (no && at.departed(voteAborts))
-    return { text: `${no.process} voted no, but the coordinator went on.`, notes: [faultNote(no.id, 'ignored')] };
+    return { text: say`${no.process} voted no, but the coordinator went on.`, notes: [faultNote(no.id, 'ignored')] };
   if (decided(decidesAlone)?.departs)
-    return { text: 'Each database decides alone: it commits only if it got the precommit.' };
+    return { text: say`Each database decides alone: it commits only if it got the precommit.` };
   if (decided(mayCommit)?.result === false && decided(repeatsPrecommit, first.id)?.departs)
     return {
-      text: `${first.process} committed before ${who} had a precommit.`,
+      text: say`${first.process} committed before ${who} had a precommit.`,
       notes: [faultNote(first.id, 'too early')],
     };
   const resume = eventsOfKind(past, 'resume').findLast((id) => id > first.id && past.lane(id) === past.lane(event.id));
   if (resume !== undefined)
     return {
-      text: `${who} was only paused, but ${first.process} decided without it.`,
+      text: say`${who} was only paused, but ${first.process} decided without it.`,
       notes: [faultNote(resume, 'wakes up')],
     };
   const world = at.world();
   const isUp = withStatus(world, 'up', [first.process]).length > 0;
   if (!isUp || inReach(world, who, [first.process]).length > 0) return undefined;
-  return { text: 'The two sides cannot reach each other, so each decides alone.' };
+  return { text: say`The two sides cannot reach each other, so each decides alone.` };
 }

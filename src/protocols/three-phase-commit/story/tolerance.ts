@@ -1,4 +1,5 @@
 /** A database can take the place of the coordinator. */
+import { say } from '#say';
 import type { Tolerance } from '../../../core/sim/define.ts';
 import { isCoordinator, whyFault } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -11,6 +12,6 @@ export const tolerance: Tolerance = {
       at,
       process,
       without: scenario.processes.filter(isCoordinator),
-      text: `The databases need not wait for the coordinator: ${process} takes over transaction ${detail.txn}.`,
+      text: say`The databases need not wait for the coordinator: ${process} takes over transaction ${detail.txn}.`,
     })),
 };

@@ -1,4 +1,5 @@
 /** What three-phase commit is for, and what each process waits for. */
+import { say } from '#say';
 import {
   type ProcessId,
   type RunSoFar,
@@ -32,22 +33,23 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   const role = world.processes.find(({ id }) => id === who)?.snapshot.value;
   if ('prepared' in state && state.prepared && !elects(state))
     return {
-      text: `${who} voted yes and needs a decision. In this run no database may take over.`,
+      text: say`${who} voted yes and needs a decision. In this run no database may take over.`,
       needs: others.filter(isCoordinator),
     };
   if (role === 'recovering')
     return {
-      text: `${who} has restarted, and must learn from the others how transaction ${txn} ended.`,
+      text: say`${who} has restarted, and must learn from the others how transaction ${txn} ended.`,
       needs: others,
     };
   if (role === 'asking')
-    return { text: `${who} has taken over, and waits for the state of ${databasesText(awaited)}.`, needs: awaited };
-  if (role === 'precommitting' && awaited.length === 0) return { text: `${who} has every ack, but has not committed.` };
+    return { text: say`${who} has taken over, and waits for the state of ${databasesText(awaited)}.`, needs: awaited };
+  if (role === 'precommitting' && awaited.length === 0)
+    return { text: say`${who} has every ack, but has not committed.` };
   if (role === 'precommitting')
-    return { text: `${who} waits for ${databasesText(awaited)} to acknowledge the precommit.`, needs: awaited };
+    return { text: say`${who} waits for ${databasesText(awaited)} to acknowledge the precommit.`, needs: awaited };
   if ('current' in state) return waitForVotes(who, state);
   if (state.prepared === null) return undefined;
-  return { text: `${who} voted yes on transaction ${txn}, and waits for ${state.leader}.`, needs: [state.leader] };
+  return { text: say`${who} voted yes on transaction ${txn}, and waits for ${state.leader}.`, needs: [state.leader] };
 }
 
 /** A new coordinator ends the transaction, but does not know the client. */
@@ -61,5 +63,5 @@ function waitAfterTakeOver(who: ProcessId, world: World, run: RunSoFar): Wait | 
   if (end === undefined || splits.includes(txn) || ends.some(({ process }) => isCoordinator(process))) return wait;
   const deciders = databasesText([...new Set(ends.map(({ process }) => process))].sort());
   const ended = end.detail.outcome === 'commit' ? 'committed' : 'aborted';
-  return { ...wait, text: `${deciders} ${ended} without the coordinator, but only it can answer ${who}.` };
+  return { ...wait, text: say`${deciders} ${ended} without the coordinator, but only it can answer ${who}.` };
 }

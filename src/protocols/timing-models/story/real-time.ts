@@ -1,4 +1,5 @@
 /** The results of a run with a collector: deadlines and throughput, both counted in the trace. */
+import { say } from '#say';
 import { count, inMs } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -14,14 +15,14 @@ import { limitsIn, scanRoundTrips } from '../figures/round-trips.ts';
 
 export function realTimeOutcome(world: World, run: RunSoFar): OutcomeTelling {
   const { met, missed, jobs } = resultsOf(world, run);
-  const deadline = `the deadline of ${inMs(limitsIn(world).bound, 0)}`;
+  const deadline = say`the deadline of ${inMs(limitsIn(world).bound, 0)}`;
   const pauses = count(run.trace.steps('collect').length, 'GC pause');
-  const cost = `With ${pauses}, ${run.scenario.processes[1]} finished ${count(jobs, 'job')}.`;
+  const cost = say`With ${pauses}, ${run.scenario.processes[1]} finished ${count(jobs, 'job')}.`;
   if (missed > 0) {
-    const text = `${missed} of ${count(met + missed, 'request')} missed ${deadline}. ${cost}`;
+    const text = say`${missed} of ${count(met + missed, 'request')} missed ${deadline}. ${cost}`;
     return { result: 'allowed', title: count(missed, 'missed deadline'), text, isKey: true };
   }
-  const text = `No request missed ${deadline}. ${cost}`;
+  const text = say`No request missed ${deadline}. ${cost}`;
   return { result: met > 0 ? 'fine' : 'open', title: 'No missed deadline', text, isKey: true };
 }
 

@@ -1,5 +1,6 @@
 /** Tells how long the client waits, when it suspects the server, and whether it is right. */
-import { count, inMs, joined, untagged } from '../../../core/base/words.ts';
+import { say, uncoloured } from '#say';
+import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import { collectsEarly } from '../algorithm/collector.ts';
@@ -10,34 +11,38 @@ import { limitsIn } from '../figures/round-trips.ts';
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     ask: ({ who, detail }) => {
-      const text = `${who} sends request after request, and measures how long each reply takes.`;
+      const text = say`${who} sends request after request, and measures how long each reply takes.`;
       return detail.request === 3 ? { title: 'Timing the replies', text } : undefined;
     },
     trust: ({ who, detail }) => ({
       title: 'A reply arrives',
-      text: `A reply arrives, so ${who} trusts ${detail.process} again.`,
+      text: say`A reply arrives, so ${who} trusts ${detail.process} again.`,
       despite: [replyCounts],
     }),
     suspect: ofSuspicion,
     collect: ofPause,
     defer: ({ who, detail }) => ({
       title: 'A request waits',
-      text: `Request ${detail.request} arrives while ${who} collects garbage, so it waits.`,
+      text: say`Request ${detail.request} arrives while ${who} collects garbage, so it waits.`,
     }),
   },
 });
 
 function ofPause({ who, event, detail, past, decided }: AtStep<Pause>): Telling | undefined {
-  const pause = `collect the garbage of ${count(detail.garbage, 'job')}, which needs ${inMs(detail.length, 0)}.`;
+  const pause = say`collect the garbage of ${count(detail.garbage, 'job')}, which needs ${inMs(detail.length, 0)}.`;
   const common = { weight: 'key' } as const;
   if (!decided(collectsEarly)?.result)
-    return { ...common, title: 'A long pause', text: `The heap of ${who} is full. It <now>pauses</now> to ${pause}` };
+    return {
+      ...common,
+      title: 'A long pause',
+      text: say`The heap of ${who} is full. It <now>pauses</now> to ${pause}`,
+    };
   if (lastStep('collect', past, ({ id }) => id < event.id)) return undefined;
-  const plain = `${who} <now>pauses</now> to ${pause}`;
+  const plain = say`${who} <now>pauses</now> to ${pause}`;
   return {
     ...common,
     title: 'An early pause',
-    text: `${plain} Collecting early keeps each pause short.`,
+    text: say`${plain} Collecting early keeps each pause short.`,
     plain,
     rule: collectsEarly,
   };
@@ -48,17 +53,17 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
   const status = world().processes.find(({ id }) => id === server)?.status;
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   const lead = odd
-    ? `${odd} It suspects a crash.`
-    : `<now>No reply within ${inMs(detail.timeout, 0)}</now>, so ${who} suspects a crash.`;
+    ? say`${odd} It suspects a crash.`
+    : say`<now>No reply within ${inMs(detail.timeout, 0)}</now>, so ${who} suspects a crash.`;
   const rule = odd ? undefined : timeoutLength;
   const verdict =
     status === 'crashed'
-      ? `That is right: ${server} has crashed.`
-      : `<fault>That is wrong</fault>: ${server} is ${status === 'paused' ? 'only paused' : 'up'}.`;
-  const plain = `${odd ? lead : `${who} has waited ${inMs(detail.timeout, 0)}, and suspects a crash.`} ${verdict}`;
+      ? say`That is right: ${server} has crashed.`
+      : say`<fault>That is wrong</fault>: ${server} is ${status === 'paused' ? 'only paused' : 'up'}.`;
+  const plain = say`${odd ? lead : say`${who} has waited ${inMs(detail.timeout, 0)}, and suspects a crash.`} ${verdict}`;
   const basis = { rule, assumes: [replyCounts], plain };
   if (status === 'crashed') {
-    const text = `${lead} ${verdict}`;
+    const text = say`${lead} ${verdict}`;
     return { title: 'A correct suspicion', text, weight: 'key', ...basis };
   }
   const asked = lastStep('ask', past)?.at ?? event.at;
@@ -66,10 +71,10 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
   // A request that is lost or still on its way would be late without the pause too.
   const isHeld = isCollecting && lastStep('defer', past)?.detail.request === detail.request;
   if (!odd && isHeld && event.at - asked > limitsIn(world()).bound) {
-    const text = `Request ${detail.request} <fault>misses its deadline</fault> while ${server} collects garbage. ${untagged(lead)}`;
+    const text = say`Request ${detail.request} <fault>misses its deadline</fault> while ${server} collects garbage. ${uncoloured(lead)}`;
     return { title: 'A missed deadline', text, weight: 'harm', ...basis };
   }
   const mistake = !odd && decided(timeoutLength)?.departs && 'The timeout allows no time for the reply’s way back.';
-  const text = joined([mistake, untagged(lead), verdict]);
+  const text = joined([mistake, uncoloured(lead), verdict]);
   return { title: 'A false suspicion', text, weight: 'harm', ...basis };
 }

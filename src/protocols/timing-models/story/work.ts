@@ -1,3 +1,4 @@
+import { say } from '#say';
 import { type ProcessId, stateIn, type Wait, type World } from '../../../core/sim/define.ts';
 import { waitForSuspects } from '../../common/detection.ts';
 import { timingProcess } from '../algorithm/process.ts';
@@ -7,6 +8,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (!state?.asks) return undefined;
   if (state.suspects) return waitForSuspects(process, [state.answerer]);
   return world.processes[0]?.snapshot.value === 'waiting'
-    ? { text: `${process} waits for the reply to request ${state.request}.`, needs: [state.answerer] }
+    ? { text: say`${process} waits for the reply to request ${state.request}.`, needs: [state.answerer] }
     : undefined;
 }

@@ -1,4 +1,5 @@
 /** The servers that a check of their clock has stopped, and why. */
+import { say } from '#say';
 import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -23,20 +24,20 @@ export function ofStop({ who, event, detail: { far }, world }: AtStep<Stop>): Te
   const options = stateIn(truetimeServer, world(), who)?.options;
   if (options === undefined) return undefined;
   const limit = offsetLimit(options);
-  const peers = far.length > 3 ? `${far.length} other servers` : listOf(far.map(({ peer }) => peer).sort());
+  const peers = far.length > 3 ? say`${far.length} other servers` : listOf(far.map(({ peer }) => peer).sort());
   const least = Math.min(...far.map(({ offset }) => Math.abs(offset)));
   const measured =
     far.length > 0 &&
-    `${who} measures a clock offset of ${far.length > 1 ? 'at least ' : ''}${inMs(least)} from ${peers}.`;
+    say`${who} measures a clock offset of ${far.length > 1 ? 'at least ' : ''}${inMs(least)} from ${peers}.`;
   const isRight = clockError(event) <= options.epsilon;
   const fault = 'stops itself';
   return {
     text: joined([
       measured,
-      `The limit is 80 % of 2ε, or ${inMs(limit)}, so it <fault>${fault}</fault>${isRight ? ', although its own clock is within ε' : ''}.`,
+      say`The limit is 80 % of 2ε, or ${inMs(limit)}, so it <fault>${fault}</fault>${isRight ? say`, although its own clock is within ε` : ''}.`,
     ]),
     assumes: [isTooFar],
-    plain: joined([measured, `${who} ${fault}.`]),
+    plain: joined([measured, say`${who} ${fault}.`]),
     title: `${who} stops`,
     weight: 'key',
     focus: { chain: 2 },
@@ -53,9 +54,9 @@ export function ofUnconfirmed({ who, event, world, decided }: Occasion): Telling
   const { length } = inReach(world(), who, state.peers).filter((id) => !stopped.includes(id));
   const needed = Math.ceil((state.peers.length + 1) / 2);
   if (length === 0 || length >= needed) return undefined;
-  const plain = `${who} finds its clock too far from ${count(state.far.length, 'other clock')}, but <fault>does not stop</fault>.`;
+  const plain = say`${who} finds its clock too far from ${count(state.far.length, 'other clock')}, but <fault>does not stop</fault>.`;
   return {
-    text: `${plain} It needs ${needed} servers to show that its own is the wrong one, and only ${length} can answer.`,
+    text: say`${plain} It needs ${needed} servers to show that its own is the wrong one, and only ${length} can answer.`,
     assumes: [mustStop],
     plain,
     title: `${who} does not stop`,

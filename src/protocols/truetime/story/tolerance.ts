@@ -1,4 +1,5 @@
 /** The commit wait covers a clock error up to ε, and no more. */
+import { say } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -24,12 +25,13 @@ export const tolerance: Tolerance = {
     );
     const wrong = stamps.find((step) => step.at < step.detail.earliest || step.at > step.detail.latest);
     if (wrong === undefined && stepsIn('stop', trace, { process }).some((step) => step.at > at))
-      return harmful(`${process} finds its clock too far from the others, and stops itself.`);
+      return harmful(say`${process} finds its clock too far from the others, and stops itself.`);
     if (stamps.length === 0)
-      return scenario.processes.includes(process) && `${process} gives no write a timestamp after this fault.`;
+      return scenario.processes.includes(process) && say`${process} gives no write a timestamp after this fault.`;
     if (scenario.flaws.includes('no-commit-wait')) return undefined;
     return (
-      wrong === undefined && `At each later write, the clock of ${process} is within ε, which the commit wait covers.`
+      wrong === undefined &&
+      say`At each later write, the clock of ${process} is within ε, which the commit wait covers.`
     );
   },
 };
@@ -42,7 +44,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
   if (fault.kind === 'trigger' && fault.timer === 'commitWait')
     return (
       !flaws.includes('no-commit-wait') &&
-      `${fault.process} checks its clock when the timer fires, and replies only when the timestamp is surely past.`
+      say`${fault.process} checks its clock when the timer fires, and replies only when the timestamp is surely past.`
     );
   if (options.offsetCheck) return fault.kind === 'duplicate' ? undefined : ofClockCheck(trace, hit);
   if ('process' in fault && processes.includes(fault.process)) {
@@ -50,10 +52,10 @@ function ofFault(fault: Fault, run: FaultedRun): Why {
       stepsIn(name, trace, { process: fault.process }).filter(({ at }) => at <= fault.at).length;
     const hasDisk = wipedAt(run, fault.process) < 0;
     if (fault.kind === 'crash' && hasDisk && writes('commit') > 0 && writes('commit') === writes('prepare')) {
-      return ifHarmless(`${fault.process} has no write in its commit wait, and keeps its committed writes on disk.`);
+      return ifHarmless(say`${fault.process} has no write in its commit wait, and keeps its committed writes on disk.`);
     }
     const isUnused = trace.operations.every(({ key }) => ownerOf(key, processes) !== fault.process);
-    return isUnused && `${fault.process} stores none of the keys that are used, and no other server waits for it.`;
+    return isUnused && say`${fault.process} stores none of the keys that are used, and no other server waits for it.`;
   }
   const isAmongServers = types.length > 0 && types.every((type) => type === 'Safe');
   return isAmongServers && CLOCKS_ALONE;

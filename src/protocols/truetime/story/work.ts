@@ -1,5 +1,6 @@
 /** What a fault changes for the clients’ writes, and what they wait for. */
 
+import { say } from '#say';
 import { meanOf } from '../../../core/base/mean.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import {
@@ -43,18 +44,21 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   const current = currentOperation(world, process);
   const server = current ? ownerOf(current.key, scenario.processes) : process;
   if (current && stoppedIn(world).includes(server))
-    return { text: `Only ${server} stores ${current.key}, and it has stopped itself after a clock check.` };
+    return { text: say`Only ${server} stores ${current.key}, and it has stopped itself after a clock check.` };
   const pending = stateIn(truetimeServer, world, server)?.pending;
   const prepared = lastStep('prepare', trace, (step) => step.process === server);
   if (pending && prepared && inReach(world, process, [server]).length > 0) {
     const wait = roundedLength(pending.timestamp - prepared.detail.earliest);
     return {
-      text: `${server} does one write at a time, and gave ${pending.key}=${pending.value} a commit wait of ${wait}.`,
+      text: say`${server} does one write at a time, and gave ${pending.key}=${pending.value} a commit wait of ${wait}.`,
       assumes: [hasPassed],
-      plain: `${server} does one write at a time, and has not committed ${pending.key}=${pending.value}.`,
+      plain: say`${server} does one write at a time, and has not committed ${pending.key}=${pending.value}.`,
     };
   }
   return (
-    current && { text: `${process} waits for ${server}, the only server that stores ${current.key}.`, needs: [server] }
+    current && {
+      text: say`${process} waits for ${server}, the only server that stores ${current.key}.`,
+      needs: [server],
+    }
   );
 }

@@ -1,4 +1,5 @@
 /** How the transactions ended. Three-phase commit shares it. */
+import { say, type Words } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   type OutcomeTelling,
@@ -31,13 +32,13 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (yes)
     return {
       result: 'allowed',
-      text: `${yes.process} was not willing to commit transaction ${yes.detail.txn}, but voted yes.`,
+      text: say`${yes.process} was not willing to commit transaction ${yes.detail.txn}, but voted yes.`,
     };
   const kept = statesIn(coordinator, world).flatMap(({ unconfirmed }) =>
     unconfirmed.filter(({ by }) => by.length === 0),
   );
   if (kept.length === 0) return { ...usual, risk: diskRisk(run) };
-  const text = `The coordinator’s log only grows: it keeps ${count(kept.length, 'commit')} that every database has confirmed.`;
+  const text = say`The coordinator’s log only grows: it keeps ${count(kept.length, 'commit')} that every database has confirmed.`;
   return { result: 'allowed', text };
 }
 
@@ -47,46 +48,48 @@ function diskRisk(run: RunSoFar): Risk | undefined {
     ({ process, at, detail }) => isCoordinator(process) && detail.outcome === 'commit' && at < wipedAt(run, process),
   );
   if (commit === undefined) return undefined;
-  const text = `${commit.process} lost its disk, so it answers “abort” if a database has not heard of its commit by then.`;
+  const text = say`${commit.process} lost its disk, so it answers “abort” if a database has not heard of its commit by then.`;
   return { text, damage: atomicity.id };
 }
 
 export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar): OutcomeTelling {
   const { decisions, commits, aborts, splits } = endings(run);
-  const harm = (text: string): OutcomeTelling => ({ result: 'allowed', text });
+  const harm = (text: Words): OutcomeTelling => ({ result: 'allowed', text });
   const reused = stepsIn('begin', run.trace).find(({ detail }, index) => detail.txn <= index);
   if (reused)
-    return harm(`${reused.process} lost its disk, and gave the number ${reused.detail.txn} to a second transaction.`);
+    return harm(
+      say`${reused.process} lost its disk, and gave the number ${reused.detail.txn} to a second transaction.`,
+    );
   if (splits.length > 0)
-    return harm(`Transaction ${splits[0]} was committed by some and aborted by others. It is not atomic.`);
+    return harm(say`Transaction ${splits[0]} was committed by some and aborted by others. It is not atomic.`);
   const [lost] = lostCommits(databases, run.trace);
   if (lost) return harm(lost);
   const unknown = forgottenTransactions(run.trace).find((txn) => commits.includes(txn));
   if (unknown)
     return harm(
-      `Transaction ${unknown} was committed, but the coordinator has no record of it. So a retry can write the same value again.`,
+      say`Transaction ${unknown} was committed, but the coordinator has no record of it. So a retry can write the same value again.`,
     );
   if (decisions.length === 0)
     return { result: 'open', text: 'No transaction has been decided.', safe: 'Nothing is decided.' };
   const locked = databases.filter(({ prepared }) => prepared !== null).map(({ id }) => id);
   const rest =
-    locked.length === 0 ? 'and no data stay locked' : `but a decision has not reached ${databasesText(locked)}`;
+    locked.length === 0 ? say`and no data stay locked` : say`but a decision has not reached ${databasesText(locked)}`;
   return {
     result: 'fine',
-    text: `${tellEndings(commits, aborts)}. No database decided otherwise, ${rest}.`,
+    text: say`${tellEndings(commits, aborts)}. No database decided otherwise, ${rest}.`,
     safe: 'No two databases disagree.',
   };
 }
 
 /** A few transactions that end differently are named, and others are counted. */
-function tellEndings(commits: readonly number[], aborts: readonly number[]): string {
-  if (commits.length === 0) return `${count(aborts.length, 'transaction')} aborted`;
-  const committed = `${count(commits.length, 'transaction')} committed`;
+function tellEndings(commits: readonly number[], aborts: readonly number[]): Words {
+  if (commits.length === 0) return say`${count(aborts.length, 'transaction')} aborted`;
+  const committed = say`${count(commits.length, 'transaction')} committed`;
   if (aborts.length === 0) return committed;
   if (commits.length + aborts.length > MAX_NAMED)
-    return `${committed} and ${count(aborts.length, 'transaction')} aborted`;
+    return say`${committed} and ${count(aborts.length, 'transaction')} aborted`;
   const named = (txns: readonly number[]) => `${txns.length > 1 ? 's' : ''} ${listOf(txns.map(String))}`;
-  return `Transaction${named(aborts)} aborted, and transaction${named(commits)} committed`;
+  return say`Transaction${named(aborts)} aborted, and transaction${named(commits)} committed`;
 }
 
 export function endings(run: RunSoFar) {
@@ -99,10 +102,10 @@ export function endings(run: RunSoFar) {
 }
 
 /** For each database, the first committed transaction that it knows nothing of. */
-function lostCommits(databases: readonly NamedDatabase[], trace: Trace): readonly string[] {
+function lostCommits(databases: readonly NamedDatabase[], trace: Trace): readonly Words[] {
   const commits = stepsIn('decide', trace).filter(({ detail }) => detail.outcome === 'commit');
   return databases.flatMap(({ id, prepared, decided }) => {
     const lost = commits.find(({ detail: { txn } }) => prepared?.txn !== txn && decided.get(String(txn)) === undefined);
-    return lost ? `Transaction ${lost.detail.txn} was committed, but ${id} has no record of it.` : [];
+    return lost ? say`Transaction ${lost.detail.txn} was committed, but ${id} has no record of it.` : [];
   });
 }

@@ -1,5 +1,6 @@
 /** The sentences that two- and three-phase commit share. */
 
+import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -33,8 +34,8 @@ function isOneOfSeveral(txn: number, past: Trace): boolean {
   return txn > 1 || (lastStep('begin', past)?.detail.txn ?? 1) > 1;
 }
 
-export function onTransaction(txn: number, past: Trace, preposition = 'on'): string {
-  return isOneOfSeveral(txn, past) ? ` ${preposition} transaction ${txn}` : '';
+export function onTransaction(txn: number, past: Trace, preposition = 'on'): Words {
+  return isOneOfSeveral(txn, past) ? say` ${preposition} transaction ${txn}` : '';
 }
 
 /** Adds the transaction's number to the title, which is all that an older row of the history shows. */
@@ -51,7 +52,7 @@ export function faultNote(event: EventId, words: string): EventNote {
 }
 
 export function ofBegin({ who, detail: { txn, key, value }, past }: AtStep<Write>): Telling {
-  const text = `Phase 1: ${who} <now>asks every database</now> whether it can commit ${key}=${value}${onTransaction(txn, past, 'as')}.`;
+  const text = say`Phase 1: ${who} <now>asks every database</now> whether it can commit ${key}=${value}${onTransaction(txn, past, 'as')}.`;
   return { text, title: 'Call for votes', focus: { chain: 1, key: 'Prepare' } };
 }
 
@@ -59,21 +60,21 @@ export function ofBegin({ who, detail: { txn, key, value }, past }: AtStep<Write
 export function ofVote(
   { who, detail: { txn, yes }, past }: AtStep<Vote>,
   state: () => Database | undefined,
-  doubt: string,
+  doubt: Words,
 ): Telling {
   const focus = { chain: 1, key: 'Vote' };
   if (yes) {
-    const plain = `${who} locks its data and <now>votes yes</now>${onTransaction(txn, past)}.`;
-    const text = `${plain} Now it is in doubt: ${doubt}.`;
+    const plain = say`${who} locks its data and <now>votes yes</now>${onTransaction(txn, past)}.`;
+    const text = say`${plain} Now it is in doubt: ${doubt}.`;
     return { text, plain, title: 'A yes vote', focus };
   }
   const lock = state()?.prepared;
   const text = lock
-    ? `${who} <fault>votes no</fault> on transaction ${txn}: its data are locked for transaction ${lock.txn}.`
-    : `${who} <fault>votes no</fault>${onTransaction(txn, past)} and aborts at once: nobody may commit without it.`;
+    ? say`${who} <fault>votes no</fault> on transaction ${txn}: its data are locked for transaction ${lock.txn}.`
+    : say`${who} <fault>votes no</fault>${onTransaction(txn, past)} and aborts at once: nobody may commit without it.`;
   return {
     text,
-    plain: lock ? text : `${who} votes no on transaction ${txn}, and aborts it.`,
+    plain: lock ? text : say`${who} votes no on transaction ${txn}, and aborts it.`,
     title: lock ? 'Locked: a no vote' : 'A no vote',
     weight: 'key',
     focus,
@@ -81,24 +82,24 @@ export function ofVote(
 }
 
 /** Only a changed rule lets a database prepare a transaction that it has ended. */
-export function tellDecidedBefore({ id, prepared, decided }: NamedDatabase): string | undefined {
+export function tellDecidedBefore({ id, prepared, decided }: NamedDatabase): Words | undefined {
   const outcome = prepared && decided.get(String(prepared.txn));
   if (!prepared || !outcome) return undefined;
-  return `${id} ignores every decision on transaction ${prepared.txn}: it ${outcome === 'abort' ? 'aborted' : 'committed'} before its last yes vote, and never decides twice.`;
+  return say`${id} ignores every decision on transaction ${prepared.txn}: it ${outcome === 'abort' ? 'aborted' : 'committed'} before its last yes vote, and never decides twice.`;
 }
 
 export function ofCrash({ who, world }: Occasion, state: Voting | Database | undefined): Telling | undefined {
   const open = state && ('current' in state ? state.current : state.prepared);
   if (!open || withStatus(world(), 'crashed', [who]).length === 0) return undefined;
   const when = isCoordinator(who)
-    ? `before it has decided transaction ${open.txn}`
-    : `after its yes vote on transaction ${open.txn}, without knowing the decision`;
-  return { text: `<fault>${who} crashes</fault> ${when}.` };
+    ? say`before it has decided transaction ${open.txn}`
+    : say`after its yes vote on transaction ${open.txn}, without knowing the decision`;
+  return { text: say`<fault>${who} crashes</fault> ${when}.` };
 }
 
 /** Why a decision is split, with notes at the events that show it. */
 export interface Cause {
-  readonly text: string;
+  readonly text: Words;
   readonly notes?: readonly EventNote[];
 }
 
@@ -112,10 +113,10 @@ export function ofSplit(
   const other = others.at(-1);
   if (other === undefined) return undefined;
   const cause = causeOf(at, others[0] ?? other);
-  const fault = 'The decision is split';
-  const split = `<fault><fault>${fault}</fault></fault>: ${at.who} ${outcome}s${onTransaction(txn, at.past, 'in')}, but ${other.process} has ${outcome === 'commit' ? 'aborted' : 'committed'}.`;
+  const fault = say`The decision is split`;
+  const split = say`<fault>${fault}</fault>: ${at.who} ${outcome}s${onTransaction(txn, at.past, 'in')}, but ${other.process} has ${outcome === 'commit' ? 'aborted' : 'committed'}.`;
   return {
-    text: cause ? `${cause.text} ${split}` : `${split} Neither can be undone.`,
+    text: cause ? say`${cause.text} ${split}` : say`${split} Neither can be undone.`,
     plain: split,
     title: 'Split decision',
     weight: 'harm',
@@ -129,14 +130,14 @@ export function ofAbort({ event, who, detail: { txn }, scenario, past }: AtStep<
   const abort = { weight: 'key' } as const;
   const focus = { chain: 0, effects: false, counted: about('Vote', txn) };
   if (trigger?.kind === 'receive') {
-    const text = `${trigger.from} voted no${onTransaction(txn, past)}, so <fault>${who} aborts</fault>. A commit needs a yes from every database.`;
+    const text = say`${trigger.from} voted no${onTransaction(txn, past)}, so <fault>${who} aborts</fault>. A commit needs a yes from every database.`;
     return { ...abort, text, title: 'Decision: abort', rule: voteAborts, focus };
   }
   const silent = databasesText(missingVotes(who, txn, { scenario, trace: past }));
   const text =
     silent === ''
-      ? `Every vote${onTransaction(txn, past)} has arrived, but ${who} has not committed. At the timeout <fault>it aborts</fault>.`
-      : `At the timeout no vote${onTransaction(txn, past)} has come from ${silent}, so <fault>${who} aborts</fault>. A commit needs every database’s vote.`;
+      ? say`Every vote${onTransaction(txn, past)} has arrived, but ${who} has not committed. At the timeout <fault>it aborts</fault>.`
+      : say`At the timeout no vote${onTransaction(txn, past)} has come from ${silent}, so <fault>${who} aborts</fault>. A commit needs every database’s vote.`;
   return { ...abort, text, title: 'Timeout: abort', focus: { ...focus, missing: about('Vote', txn) } };
 }
 
@@ -148,22 +149,22 @@ export function ofExchange(at: AtStep<Decision>): Telling | undefined {
   if (trigger?.kind !== 'receive') return undefined;
   if (['AskOutcome', 'StateRequest', 'Elect'].includes(trigger.type)) {
     const why = hasLostPrepare(txn, at)
-      ? `The “prepare” to ${who} was lost. It has not voted`
-      : `${who} has no record of a vote on it`;
-    const text = `${trigger.from} asks about transaction ${txn}. ${why}, so it aborts and says so.`;
+      ? say`The “prepare” to ${who} was lost. It has not voted`
+      : say`${who} has no record of a vote on it`;
+    const text = say`${trigger.from} asks about transaction ${txn}. ${why}, so it aborts and says so.`;
     return { text, title: 'No vote: abort', weight: 'key', focus: { chain: 1 } };
   }
   const question = triggerOf(past, past.cause(trigger.id));
   if (trigger.type !== 'Decision' || question?.kind !== 'receive' || question.type !== 'AskOutcome') return undefined;
-  const now = `learns the decision from ${trigger.from}`;
+  const now = say`learns the decision from ${trigger.from}`;
   const answer = { focus: { chain: 2 } };
   if (isCoordinator(trigger.from))
     return {
       ...answer,
-      text: `${who} <now>${now}</now>. It ${outcome}s transaction ${txn} and unlocks its data.`,
+      text: say`${who} <now>${now}</now>. It ${outcome}s transaction ${txn} and unlocks its data.`,
       title: 'The doubt ends',
     };
-  const text = `${who} has missed the decision${onTransaction(txn, past)}, and asks around. It <now>${now}</now>, and ${outcome}s without the coordinator.`;
+  const text = say`${who} has missed the decision${onTransaction(txn, past)}, and asks around. It <now>${now}</now>, and ${outcome}s without the coordinator.`;
   return { ...answer, text, title: 'A database knows', weight: 'key' };
 }
 
@@ -174,12 +175,12 @@ export function ofEnd(at: AtStep<Decision>, moral: string | false, assumes: Tell
   const { decisions } = stepsOf(txn, at);
   const focus = { chain: 1, effects: false };
   if (!databasesOf(scenario).every((id) => decisions.some(({ process }) => process === id)))
-    return { text: `${who} ${outcome}s transaction ${txn}.`, title: `${who} ${outcome}s`, weight: 'detail', focus };
+    return { text: say`${who} ${outcome}s transaction ${txn}.`, title: `${who} ${outcome}s`, weight: 'detail', focus };
   if (outcome === 'abort') {
-    const text = `${who} aborts too. Now every database has aborted transaction ${txn}, so it wrote nothing.`;
+    const text = say`${who} aborts too. Now every database has aborted transaction ${txn}, so it wrote nothing.`;
     return { text, title: 'All abort', focus };
   }
-  const plain = `Every database voted yes${onTransaction(txn, past)}, and <settled>all of them commit</settled>.`;
+  const plain = say`Every database voted yes${onTransaction(txn, past)}, and <settled>all of them commit</settled>.`;
   return {
     text: joined([plain, moral]),
     assumes,

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
+import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import type { Rule } from '../../../core/rules/rule.ts';
 import {
@@ -50,7 +51,7 @@ export const tell = narration<typeof messages, typeof steps>({
   steps: {
     begin: numbered(ofBegin),
     vote: numbered((at) => ({
-      ...ofVote(at, () => stateIn(participant, at.world(), at.who), 'it may neither commit nor abort alone'),
+      ...ofVote(at, () => stateIn(participant, at.world(), at.who), say`it may neither commit nor abort alone`),
       rule: at.detail.yes ? undefined : votesYes,
       assumes: at.detail.yes ? [whenInDoubt] : COUNTING,
     })),
@@ -68,7 +69,7 @@ function ofDecision(at: AtStep<Decision>): Telling {
   const { who, detail, world, past, decided } = at;
   const on = onTransaction(detail.txn, past);
   if (decided(whenInDoubt)?.departs) {
-    const text = `${who} has heard no decision${on}. It guesses and ${detail.outcome}s, although it voted yes.`;
+    const text = say`${who} has heard no decision${on}. It guesses and ${detail.outcome}s, although it voted yes.`;
     return { text, title: `${who} guesses`, rule: whenInDoubt, despite: [whenInDoubt], weight: 'key' };
   }
   const moral = 'Each yes was a promise, so the coordinator could decide for all.';
@@ -78,12 +79,12 @@ function ofDecision(at: AtStep<Decision>): Telling {
   const state = stateIn(coordinator, world(), who);
   const action =
     state && keepsCommit(state)
-      ? 'writes “commit” to its disk, and then tells them'
-      : 'tells them to commit, but writes nothing to disk';
+      ? say`writes “commit” to its disk, and then tells them`
+      : say`tells them to commit, but writes nothing to disk`;
   return {
-    text: `Phase 2: ${who} <now>has a yes from every database</now>${on}. It ${action}.`,
+    text: say`Phase 2: ${who} <now>has a yes from every database</now>${on}. It ${action}.`,
     assumes: [voteCounts],
-    plain: `Phase 2: ${who} decides to commit${onTransaction(detail.txn, past, 'in')}, and tells the databases.`,
+    plain: say`Phase 2: ${who} decides to commit${onTransaction(detail.txn, past, 'in')}, and tells the databases.`,
     title: 'Decision: commit',
     rule: hasEnoughVotes,
     focus: { chain: 0, effects: false, counted: about('Vote', detail.txn) },
@@ -95,7 +96,7 @@ function ofIgnoredDecision({ who, payload, isOriginal, world }: AtArrival<Decisi
   const reason = state?.prepared?.txn === payload.txn && tellDecidedBefore(state);
   if (!reason) return undefined;
   return {
-    text: `${reason} Its data stay locked.`,
+    text: say`${reason} Its data stay locked.`,
     title: 'The decision is ignored',
     weight: 'harm',
     focus: { chain: 1 },
@@ -108,7 +109,7 @@ function ofWrongAnswer({ event, who, detail: { txn, outcome }, past, decided }: 
   if (answer?.kind !== 'receive') return undefined;
   const send = past.cause(answer.id);
   if (!(decided(coordinatorAnswer, send) ?? decided(peerAnswer, send))?.departs) return undefined;
-  const text = `${answer.from} has answered “${outcome}”, so ${who} ${outcome}s transaction ${txn}.`;
+  const text = say`${answer.from} has answered “${outcome}”, so ${who} ${outcome}s transaction ${txn}.`;
   return { text, title: `${who} ${outcome}s`, weight: 'key', despite: ANSWERS, focus: { chain: 2 } };
 }
 
@@ -122,9 +123,9 @@ function ofIgnoredVote(at: AtStep<Decision>): Telling | undefined {
   const databases = databasesOf(scenario);
   const yes = databases.filter((id) => votes.some(({ process }) => process === id));
   if (yes.length === databases.length) return undefined;
-  const fault = `${who} commits all the same`;
+  const fault = say`${who} commits all the same`;
   return {
-    text: `${yes.length === 0 ? 'Nobody' : `Only ${listOf(yes)}`} voted yes${onTransaction(detail.txn, at.past)}. <fault>${fault}</fault>, although a commit needs a yes from every database.`,
+    text: say`${yes.length === 0 ? 'Nobody' : say`Only ${listOf(yes)}`} voted yes${onTransaction(detail.txn, at.past)}. <fault>${fault}</fault>, although a commit needs a yes from every database.`,
     title: votes.length < cast.length ? 'A vote is ignored' : 'A vote is missing',
     despite: COUNTING,
     weight: 'harm',
@@ -141,7 +142,7 @@ function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause |
   const { event, who, detail, past, decided, departed } = at;
   if (decided(whenInDoubt)?.departs)
     return {
-      text: `${who} hears no decision, and guesses instead of waiting.`,
+      text: say`${who} hears no decision, and guesses instead of waiting.`,
       notes: [faultNote(event.id, 'guesses')],
     };
   const isAsked = decided(peerAnswer) !== undefined;
@@ -151,7 +152,7 @@ function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause |
   if (!crash || !forgotten || crash.event < forgotten.id) return undefined;
   const what = isAsked ? 'yes vote' : 'commit';
   return {
-    text: `${crash.process} forgot its ${what} in a crash, so it answers “abort”.`,
+    text: say`${crash.process} forgot its ${what} in a crash, so it answers “abort”.`,
     notes: [faultNote(restartAfter(past, crash.event) ?? crash.event, `${what} forgotten`)],
   };
 }
@@ -159,7 +160,7 @@ function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause |
 function ofCoordinatorCrash(at: Occasion): Telling | undefined {
   const state = stateIn(coordinator, at.world(), at.who);
   if (state?.current !== null || state.unconfirmed.every(({ by }) => by.length === 0)) return ofCrash(at, state);
-  return { text: `<fault>${at.who} crashes</fault> after it has decided to commit, before all have confirmed it.` };
+  return { text: say`<fault>${at.who} crashes</fault> after it has decided to commit, before all have confirmed it.` };
 }
 
 function ofSend(at: AtEvent<'send'>): Telling | undefined {
@@ -175,11 +176,11 @@ function ofSend(at: AtEvent<'send'>): Telling | undefined {
 function ofLateDecision({ event, who, past, decided }: AtEvent<'send'>): Telling | undefined {
   const { txn, outcome } = payloadAt('Decision', past, event.id) ?? {};
   if (outcome === 'commit' && triggerOf(past, event.id)?.kind !== 'receive') {
-    const text = `${who} has no confirmation of transaction ${txn} from ${event.to}, so it sends “commit” again.`;
+    const text = say`${who} has no confirmation of transaction ${txn} from ${event.to}, so it sends “commit” again.`;
     return { text, title: 'Commit is sent again', weight: 'detail', focus: { chain: 0 } };
   }
   if (outcome !== 'abort' || !decided(coordinatorAnswer)) return undefined;
-  const text = `${event.to} asks about transaction ${txn}. ${who} has no record of a commit, so it answers “abort”.`;
+  const text = say`${event.to} asks about transaction ${txn}. ${who} has no record of a commit, so it answers “abort”.`;
   return { text, title: 'Presumed abort', rule: coordinatorAnswer, focus: { chain: 1 } };
 }
 
@@ -198,14 +199,14 @@ function ofInquiry({ event, who, world, past }: AtEvent<'send'>): Telling | unde
   const answersInDoubt = peerAnswer(state, { inDoubt: true, committed: false }) !== null;
   if (isComing || asked.some((id) => answersInDoubt || !waiting.includes(id)))
     return {
-      text: `${who} has heard no decision${onTransaction(txn, past)}, so it asks for it.`,
+      text: say`${who} has heard no decision${onTransaction(txn, past)}, so it asks for it.`,
       title: 'A database asks',
       rule: whenInDoubt,
     };
   const { status = 'up' } = now.processes.find(({ id }) => id === state.coordinator) ?? {};
   const absence = { up: 'out of reach', paused: 'paused', crashed: 'down' }[status];
   return {
-    text: `<fault>${who} is blocked</fault>${onTransaction(txn, past, 'in')}: ${state.coordinator} is ${absence}, and ${asksAll ? 'nobody in reach knows the decision' : 'nobody else is asked'}. The data of ${databasesText(waiting)} stay locked.`,
+    text: say`<fault>${who} is blocked</fault>${onTransaction(txn, past, 'in')}: ${state.coordinator} is ${absence}, and ${asksAll ? say`nobody in reach knows the decision` : say`nobody else is asked`}. The data of ${databasesText(waiting)} stay locked.`,
     title: 'Blocked',
     weight: status === 'up' ? 'key' : 'harm',
     focus: { notes: [faultNote(event.id, 'blocked')], rows: ['decision'] },

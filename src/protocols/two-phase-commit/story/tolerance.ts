@@ -1,4 +1,5 @@
 /** A transaction needs everybody. Only its decision can be learned from a peer. */
+import { say } from '#say';
 import {
   type EventId,
   eventsOfKind,
@@ -31,7 +32,7 @@ export const tolerance: Tolerance = {
     stepsIn('decide', trace).flatMap(({ id, at, process }) => {
       const answer = triggerOf(trace, id);
       if (answer?.kind !== 'receive' || answer.type !== 'Decision' || isCoordinator(answer.from)) return [];
-      const text = `${process} asks the other databases, and learns the decision from ${answer.from}.`;
+      const text = say`${process} asks the other databases, and learns the decision from ${answer.from}.`;
       return { at, process, without: scenario.processes.filter(isCoordinator), text };
     }),
 };
@@ -69,7 +70,7 @@ function ofVoterCrash(fault: Fault, { trace }: FaultedRun): Why {
       payloadAt('Vote', trace, id)?.txn === last.detail.txn,
   );
   return (
-    hasVoted && ifHarmless(`${fault.process} has already sent its vote, so ${last.process} can decide without it.`)
+    hasVoted && ifHarmless(say`${fault.process} has already sent its vote, so ${last.process} can decide without it.`)
   );
 }
 
@@ -88,7 +89,7 @@ function ofWipe(process: ProcessId, at: number, run: FaultedRun): Why {
     !isCoordinator(process) &&
     scenario.initial[process] === undefined &&
     stepsIn('vote', trace, { process }).every((vote) => vote.at > at || !vote.detail.yes);
-  return isEmpty && `${process} has not voted yes yet, so its disk holds no promise that it could forget.`;
+  return isEmpty && say`${process} has not voted yes yet, so its disk holds no promise that it could forget.`;
 }
 
 function ofMessage(kind: 'drop' | 'delay', run: FaultedRun): Why {
@@ -104,7 +105,7 @@ function ofMessage(kind: 'drop' | 'delay', run: FaultedRun): Why {
     const hasVoted = stepsIn('vote', trace, { process: to }).some((vote) => isOwn(vote) && vote.detail.yes);
     if (!hasVoted || !keepsPromise(to, run) || decidesAlone(run) || (end !== undefined && end.id < send))
       return undefined;
-    const text = `${to} has voted yes, so it keeps its data locked until it knows the decision.`;
+    const text = say`${to} has voted yes, so it keeps its data locked until it knows the decision.`;
     return end === undefined ? harmful(text) : text;
   }
   const { txn } = payloadAt('Prepare', trace, send) ?? payloadAt('Vote', trace, send) ?? {};
@@ -129,7 +130,7 @@ function decidesAlone({ scenario: { flaws } }: FaultedRun): boolean {
 }
 
 function ofNo(voter: ProcessId): Why {
-  return ifHarmless(`${voter} votes no, and one no aborts the transaction, whatever the others vote.`);
+  return ifHarmless(say`${voter} votes no, and one no aborts the transaction, whatever the others vote.`);
 }
 
 function ofCrash(process: ProcessId, at: number, run: FaultedRun): Why {
@@ -139,5 +140,5 @@ function ofCrash(process: ProcessId, at: number, run: FaultedRun): Why {
   const { txn } = vote.detail;
   const end = stepsIn('decide', run.trace, { process }).find(({ detail }) => detail.txn === txn);
   if (end === undefined || end.at <= at || endings(run).splits.length > 0) return undefined;
-  return `${process} keeps its yes vote on disk, so after its restart it learns the decision and ${end.detail.outcome}s.`;
+  return say`${process} keeps its yes vote on disk, so after its restart it learns the decision and ${end.detail.outcome}s.`;
 }

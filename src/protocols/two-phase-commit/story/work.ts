@@ -1,5 +1,6 @@
 /** What atomic commitment is for, and what each process waits for. Three-phase commit shares most of it. */
 
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
 import {
   countMeasure,
@@ -47,7 +48,7 @@ export function workWith(databases: readonly NamedDatabase[], world: World, run:
     tell: ({ waiting }) =>
       waiting === 0
         ? 'No running database is blocked.'
-        : `Data are still locked in ${count(blocked.length, 'database')}.`,
+        : say`Data are still locked in ${count(blocked.length, 'database')}.`,
     wait: 'The longest time that data are locked',
   };
   const writes: Work = {
@@ -66,7 +67,7 @@ export function workWith(databases: readonly NamedDatabase[], world: World, run:
 }
 
 /** A write is one transaction, unless the coordinator forgets that one in a crash and the client asks again. */
-function tellWrites(tally: Tally, run: RunSoFar): string {
+function tellWrites(tally: Tally, run: RunSoFar): Words {
   const [txn] = forgottenTransactions(run.trace);
   if (txn === undefined) return tellAnswers(tally, 'transaction', { done: 'committed', refused: 'aborted' });
   const fate = endings(run).aborts.includes(txn) ? 'aborted' : 'interrupted';
@@ -75,7 +76,7 @@ function tellWrites(tally: Tally, run: RunSoFar): string {
 }
 
 /** A transaction can commit although its client never hears of that. */
-function tellUnheardCommits(tally: Tally, run: RunSoFar): string {
+function tellUnheardCommits(tally: Tally, run: RunSoFar): Words {
   const { planned, done, refused } = tally;
   if (done + refused === planned) return '';
   const { decisions, aborts } = endings(run);
@@ -85,7 +86,7 @@ function tellUnheardCommits(tally: Tally, run: RunSoFar): string {
   if (commits <= done) return '';
   return planned === 1
     ? 'The transaction committed, but got no answer.'
-    : `${tellWrites(tally, run)} In all, ${count(commits, 'transaction')} committed.`;
+    : say`${tellWrites(tally, run)} In all, ${count(commits, 'transaction')} committed.`;
 }
 
 /** One for each transaction, from its first yes to the last decision. Nothing is owed to a database that is down. */
@@ -106,7 +107,7 @@ function lockJobs(blocked: readonly NamedDatabase[], run: RunSoFar): readonly Jo
   });
 }
 
-function whyAborted({ process: client, from, until = from }: Job, { scenario, trace }: RunSoFar): string {
+function whyAborted({ process: client, from, until = from }: Job, { scenario, trace }: RunSoFar): Words {
   const abort = stepsIn('decide', trace, { since: from, events: trace.countAt(until) }).findLast(
     ({ id, process, detail }) => isCoordinator(process) && detail.outcome === 'abort' && clientOf(id, trace) === client,
   );
@@ -116,20 +117,20 @@ function whyAborted({ process: client, from, until = from }: Job, { scenario, tr
   const trigger = triggerOf(trace, id);
   if (trigger?.kind === 'receive') {
     const vote = payloadAt('Vote', trace, trigger.id);
-    if (vote === undefined) return `${process} crashed during transaction ${txn}.`;
-    if (vote.yes) return `${process} aborted when ${trigger.from} voted yes on transaction ${vote.txn}.`;
-    return `${trigger.from} voted no on transaction ${vote.txn}${tellLock(trigger.from, vote.txn, { scenario, trace })}.`;
+    if (vote === undefined) return say`${process} crashed during transaction ${txn}.`;
+    if (vote.yes) return say`${process} aborted when ${trigger.from} voted yes on transaction ${vote.txn}.`;
+    return say`${trigger.from} voted no on transaction ${vote.txn}${tellLock(trigger.from, vote.txn, { scenario, trace })}.`;
   }
   const past = trace.prefix(id);
   const missing = missingVotes(process, txn, { scenario, trace: past });
-  if (missing.length === 0) return `Transaction ${txn} timed out, although every vote had arrived.`;
+  if (missing.length === 0) return say`Transaction ${txn} timed out, although every vote had arrived.`;
   const areDown = missing.every((one) => isDownAtEnd(past, one));
-  const down = areDown ? `, which ${missing.length === 1 ? 'was' : 'were'} down` : '';
-  return `Transaction ${txn} timed out without a vote from ${databasesText(missing)}${down}.`;
+  const down = areDown ? say`, which ${missing.length === 1 ? 'was' : 'were'} down` : '';
+  return say`Transaction ${txn} timed out without a vote from ${databasesText(missing)}${down}.`;
 }
 
 /** Names the earlier transaction that the database was still in doubt about when it voted no. */
-function tellLock(process: ProcessId, txn: number, run: RunSoFar): string {
+function tellLock(process: ProcessId, txn: number, run: RunSoFar): Words {
   const { scenario, trace } = run;
   // Otherwise it may have forgotten its yes.
   const mayBeLocked = isOriginal(scenario) && wipedAt(run, process) < 0;
@@ -138,7 +139,7 @@ function tellLock(process: ProcessId, txn: number, run: RunSoFar): string {
   const yes = lastStep('vote', past, (one) => one.process === process && one.detail.yes)?.detail.txn;
   if (yes === undefined || yes === txn) return '';
   const end = lastStep('decide', past, (one) => one.process === process && one.detail.txn === yes);
-  return end || !mayBeLocked ? '' : `, because transaction ${yes} still locked its data`;
+  return end || !mayBeLocked ? '' : say`, because transaction ${yes} still locked its data`;
 }
 
 /** The coordinator replies in the step in which it decides. */
@@ -162,9 +163,9 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (ignoring) return { text: ignoring };
   if (database?.prepared)
     return {
-      text: `${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,
+      text: say`${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,
       assumes: [votesYes, whenInDoubt],
-      plain: `${who} voted yes on transaction ${database.prepared.txn}, and is still in doubt.`,
+      plain: say`${who} voted yes on transaction ${database.prepared.txn}, and is still in doubt.`,
       needs: informants(database, world),
     };
   const state = stateIn(coordinator, world, who);
@@ -173,7 +174,7 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   return (
     waitForVotes(who, state) ??
     (open && {
-      text: `${who} waits for ${databasesText(open.by)} to confirm the commit of transaction ${open.txn}.`,
+      text: say`${who} waits for ${databasesText(open.by)} to confirm the commit of transaction ${open.txn}.`,
       needs: open.by,
     })
   );
@@ -188,13 +189,13 @@ function informants({ coordinator, others, options, prepared }: Participant, wor
 export function waitForVotes(who: ProcessId, { current, participants, yes }: Voting): Wait | undefined {
   const needs = participants.filter((id) => !yes.includes(id));
   if (current === null) return undefined;
-  const plain = `${who} has not decided transaction ${current.txn}.`;
+  const plain = say`${who} has not decided transaction ${current.txn}.`;
   if (needs.length === 0) return { text: plain };
-  const text = `${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`;
+  const text = say`${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`;
   return { text, needs, assumes: [voteCounts], plain };
 }
 
 export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const needs = scenario.processes.filter(isCoordinator);
-  return waitingClient(world, who) && { text: `${who} waits for the coordinator.`, needs };
+  return waitingClient(world, who) && { text: say`${who} waits for the coordinator.`, needs };
 }

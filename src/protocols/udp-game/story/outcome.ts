@@ -1,4 +1,5 @@
 /** Whether the game went on, or stalled for a player. */
+import { say } from '#say';
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -27,11 +28,11 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     return {
       result: 'allowed',
       title: 'The game stalled',
-      text: `The game stalled for ${worst.id}: its picture was up to ${age} old.`,
+      text: say`The game stalled for ${worst.id}: its picture was up to ${age} old.`,
     };
   const isInOrder =
     !run.trace.streams && run.scenario.faults.length === 0 && stepsIn('late', run.trace, { latest: 1 }).length === 0;
-  const fresh = `With ${count(lossesIn(run.trace), 'snapshot')} lost on the way, no picture was ever more than ${age} old.`;
+  const fresh = say`With ${count(lossesIn(run.trace), 'snapshot')} lost on the way, no picture was ever more than ${age} old.`;
   return {
     result: 'fine',
     title: 'The game went on',

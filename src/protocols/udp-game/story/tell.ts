@@ -1,5 +1,6 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
 
+import { say, type Words } from '#say';
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -27,8 +28,8 @@ function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined
   const to = past.lanes[past.to(event.id)];
   const snapshot = payloadAt('Snapshot', past, past.cause(event.id));
   if (snapshot === undefined || to !== followed(scenario) || event.reason === 'crashed') return undefined;
-  const lost = `${past.copy(event.id) > 1 ? 'A copy of snapshot' : 'Snapshot'} ${snapshot.number} is lost`;
-  return { title: 'A snapshot is lost', text: `<fault>${lost}</fault> on its way to ${to}.` };
+  const lost = say`${past.copy(event.id) > 1 ? say`A copy of snapshot` : 'Snapshot'} ${snapshot.number} is lost`;
+  return { title: 'A snapshot is lost', text: say`<fault>${lost}</fault> on its way to ${to}.` };
 }
 
 /** No event marks a picture that stands still, so it is told at the player's first input after the game has stalled. */
@@ -39,18 +40,18 @@ function ofFreeze({ who, event, world, past }: AtEvent<'send'>): Telling | undef
   if (last === undefined || state?.shown !== last.detail.number) return undefined;
   const overdue = event.at - last.at - stallTime(world());
   if (overdue < 0 || overdue >= state.options.inputs) return undefined;
-  const text = `The picture of ${who} has stood still at snapshot ${state.shown} for ${inMs(event.at - last.at, 0)}.`;
+  const text = say`The picture of ${who} has stood still at snapshot ${state.shown} for ${inMs(event.at - last.at, 0)}.`;
   const obstacles = tellHeldUp(world(), who, [state.server], { past, since: last.id });
   return { title: `${who} is frozen`, text: joined([text, obstacles || tellLostNext(past, last)]) };
 }
 
 /** Losses have moments only for the followed player, so the freeze of another would have no cause. */
-function tellLostNext(past: Trace, shown: FoundStep<{ readonly number: number }>): string | undefined {
+function tellLostNext(past: Trace, shown: FoundStep<{ readonly number: number }>): Words | undefined {
   const next = shown.detail.number + 1;
   const sent = past.cause(past.cause(shown.id));
   for (let id = past.next('lost', Math.max(0, sent)); id < past.length; id = past.next('lost', id + 1))
     if (past.lanes[past.to(id)] === shown.process && payloadAt('Snapshot', past, past.cause(id))?.number === next)
-      return `Snapshot ${next} was lost.`;
+      return say`Snapshot ${next} was lost.`;
   return undefined;
 }
 
@@ -61,7 +62,7 @@ function ofJumpBack({ who, past, decided, detail }: AtStep<{ readonly number: nu
   return {
     title: 'The picture jumps back',
     despite: [isNewer],
-    text: `Snapshot ${detail.number} arrives after snapshot ${before}. ${who} shows it anyway, so its picture <fault>jumps back in time</fault>.`,
+    text: say`Snapshot ${detail.number} arrives after snapshot ${before}. ${who} shows it anyway, so its picture <fault>jumps back in time</fault>.`,
     weight: 'harm',
     rule: isNewer,
   };
@@ -74,8 +75,8 @@ function ofDropped(at: AtStep<{ readonly number: number; readonly shown: number 
   if (decided(isNewer)?.departs)
     return {
       title: 'Waiting in vain',
-      plain: `${who} drops snapshot ${number}, although it has seen nothing newer.`,
-      text: `${who} <fault>drops snapshot ${number}</fault>, because it still waits for snapshot ${shown + 1}.${past.streams ? '' : ' UDP never sends a snapshot again, and the picture stands still.'}`,
+      plain: say`${who} drops snapshot ${number}, although it has seen nothing newer.`,
+      text: say`${who} <fault>drops snapshot ${number}</fault>, because it still waits for snapshot ${shown + 1}.${past.streams ? '' : say` UDP never sends a snapshot again, and the picture stands still.`}`,
       weight: 'harm',
       rule: isNewer,
     };
@@ -85,15 +86,15 @@ function ofDropped(at: AtStep<{ readonly number: number; readonly shown: number 
     return {
       title: 'Numbers start again',
       assumes: [keepsNumber],
-      plain: `Since its restart, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it drops the new snapshot ${number}.`,
-      text: `Without its disk, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it takes the new snapshot ${number} for an old one.`,
+      plain: say`Since its restart, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it drops the new snapshot ${number}.`,
+      text: say`Without its disk, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it takes the new snapshot ${number} for an old one.`,
       weight: 'harm',
       rule: isNewer,
     };
   if (number === shown) return undefined;
   return {
     title: 'A late snapshot',
-    text: `<now>Snapshot ${number}</now> reaches ${who} after snapshot ${shown}. It is old by now, so ${who} <fault>drops it</fault>.`,
+    text: say`<now>Snapshot ${number}</now> reaches ${who} after snapshot ${shown}. It is old by now, so ${who} <fault>drops it</fault>.`,
     weight: 'key',
     rule: isNewer,
   };
@@ -105,10 +106,10 @@ function ofShown(at: AtStep<{ readonly number: number; readonly missed: number }
   if (who !== followed(scenario) || hasJustResumed(past, who)) return undefined;
   const burst = stepsIn('show', past, { process: who, since: event.at }).filter((one) => one.at === event.at);
   if (past.streams && burst.length > 1) {
-    const waited = `${count(burst.length - 1, 'newer snapshot')} had to wait`;
+    const waited = say`${count(burst.length - 1, 'newer snapshot')} had to wait`;
     return {
       title: `${burst.length - 1} held up`,
-      text: `A stream like TCP keeps the order, so <fault>${waited}</fault> for snapshot ${burst[0]?.detail.number}. The picture of ${who} fell behind.`,
+      text: say`A stream like TCP keeps the order, so <fault>${waited}</fault> for snapshot ${burst[0]?.detail.number}. The picture of ${who} fell behind.`,
       weight: burst.length > 2 ? 'harm' : 'key',
     };
   }
@@ -116,13 +117,13 @@ function ofShown(at: AtStep<{ readonly number: number; readonly missed: number }
   if (newest - number >= OLD)
     return {
       title: 'An old picture',
-      text: `${who} sees snapshot ${number}, but the server is at ${newest}: the picture is ${count(newest - number, 'tick')} old.`,
+      text: say`${who} sees snapshot ${number}, but the server is at ${newest}: the picture is ${count(newest - number, 'tick')} old.`,
     };
   if (missed > 0) {
-    const gap = `skips ${missed === 1 ? `snapshot ${number - 1}` : count(missed, 'snapshot')}`;
+    const gap = say`skips ${missed === 1 ? say`snapshot ${number - 1}` : count(missed, 'snapshot')}`;
     return {
       title: 'Skipping ahead',
-      text: `${who} <fault>${gap}</fault> and does not ask again. <now>Snapshot ${number}</now> holds the whole game, so the picture catches up at once.`,
+      text: say`${who} <fault>${gap}</fault> and does not ask again. <now>Snapshot ${number}</now> holds the whole game, so the picture catches up at once.`,
       weight: 'key',
       rule: isNewer,
     };

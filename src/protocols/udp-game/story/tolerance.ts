@@ -1,4 +1,5 @@
 /** Why the game needs no single message, and no single player. */
+import { say } from '#say';
 import { type Fault, type FaultedRun, harmful, type Tolerance, type Why } from '../../../core/sim/define.ts';
 import { isPlayer, payloadAt, stepsIn } from '../algorithm/messages.ts';
 
@@ -8,7 +9,7 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
   if (fault.kind === 'wipe' && !trace.streams && isPlayer(fault.process))
     return (
       stepsIn('show', trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
-      `Each snapshot holds the whole game, so ${fault.process} has its picture back with the next one.`
+      say`Each snapshot holds the whole game, so ${fault.process} has its picture back with the next one.`
     );
   const send = hit.findLast((id) => trace.word(id) === 'Snapshot');
   if (send === undefined) return undefined;
@@ -26,11 +27,11 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
     return (
       scenario.flaws.length === 0 &&
       later('late').some(({ detail }) => detail.number === number) &&
-      `The copy is not newer than the picture of ${process}, so ${process} drops it.`
+      say`The copy is not newer than the picture of ${process}, so ${process} drops it.`
     );
   if (scenario.flaws.includes('wait-for-each')) return undefined;
   if (fault.kind === 'delay' && scenario.flaws.includes('show-what-arrives')) return undefined;
   const next = later('show').find(({ detail }) => detail.number >= number)?.detail.number;
   if (next === undefined || next === number) return undefined;
-  return `Each snapshot holds the whole game, so snapshot ${next} makes up for all that ${process} has missed.`;
+  return say`Each snapshot holds the whole game, so snapshot ${next} makes up for all that ${process} has missed.`;
 }

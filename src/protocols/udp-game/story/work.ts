@@ -1,5 +1,6 @@
 /** What the game is for: each player keeps seeing a fresh picture. */
 
+import { say } from '#say';
 import { count, kebabCase } from '../../../core/base/words.ts';
 import {
   type EndedRun,
@@ -24,7 +25,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const tell = ({ waiting }: Tally) => {
     if (waiting === 0) return 'Each running player gets new pictures.';
     if (waiting === players.length) return 'No player gets a new picture.';
-    return `${count(waiting, 'player')} ${waiting === 1 ? 'gets' : 'get'} no new picture.`;
+    return say`${count(waiting, 'player')} ${waiting === 1 ? 'gets' : 'get'} no new picture.`;
   };
   return [{ id: 'pictures', isOngoing: true, jobs, tell, wait: 'The longest wait for a new picture' }];
 }
@@ -43,6 +44,6 @@ export function measures(world: World, run: EndedRun): readonly Measure[] {
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(player, world, process);
   if (state === undefined) return undefined;
-  const next = state.shown === 0 ? 'a first snapshot' : 'a newer snapshot';
-  return { text: `${process} waits for ${next}.`, needs: [state.server] };
+  const next = state.shown === 0 ? say`a first snapshot` : say`a newer snapshot`;
+  return { text: say`${process} waits for ${next}.`, needs: [state.server] };
 }

@@ -1,6 +1,7 @@
 /** What the vectors at the end of a run say about their events. */
 
-import { joined, untagged } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { joined } from '../../../core/base/words.ts';
 import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt, stampOfSend } from '../../common/stamped-events.ts';
@@ -19,8 +20,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   return told?.result === 'fine' ? { ...told, risk: forgottenClock(run, tellLostDisk) } : told;
 }
 
-function tellLostDisk(process: string): string {
-  return `${process} has lost its vector with its disk, so a new event can look older than an earlier one.`;
+function tellLostDisk(process: string): Words {
+  return say`${process} has lost its vector with its disk, so a new event can look older than an earlier one.`;
 }
 
 /** With faults, the point of a run is what they do. Without, it ends with an example. */
@@ -29,7 +30,7 @@ function ofOrder(run: EndedRun): OutcomeTelling | undefined {
   if (pairs === undefined) return undefined;
   const isPlain = run.scenario.faults.every(({ kind }) => kind === 'trigger');
   const examples = isPlain ? [ofComparison(run, true), ofComparison(run, false)] : [];
-  const example = examples.find((one) => one && joined([pairs, untagged(one.text)]).length <= LONGEST_TEXT);
+  const example = examples.find((one) => one && String(joined([pairs, one.text])).length <= LONGEST_TEXT);
   return { result: 'fine', title: 'Before or concurrent', ...example, text: joined([pairs, example?.text]) };
 }
 
@@ -47,7 +48,7 @@ function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
   const last = lasts[trace.to(send)];
   const fault = clockText(sent.value);
   const now = clockText(clockIn(world, trace.to(send)));
-  const fate = unread.includes(send) ? `is unread: ${sent.to} is paused` : `to ${sent.to} was lost`;
+  const fate = unread.includes(send) ? say`is unread: ${sent.to} is paused` : say`to ${sent.to} was lost`;
   const isApart = last !== undefined && clockText(last.value) === now && areConcurrent(trace, last, sent);
   const isAlone =
     isApart &&
@@ -55,13 +56,13 @@ function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
       .steps('stamp')
       .every((id) => trace.lane(id) === trace.to(send) || areConcurrent(trace, last, stampAt(trace, id)));
   const relation = isApart
-    ? `, concurrent with ${isAlone ? 'every event of another process' : 'that send'}`
-    : ' and has not heard of that send';
+    ? say`, concurrent with ${isAlone ? say`every event of another process` : 'that send'}`
+    : say` and has not heard of that send`;
   return {
     result: 'fine',
     title: 'The news did not arrive',
     assumes: [sentStamp],
-    text: `The message <fault>${fault}</fault> ${fate}. ${sent.to} ends at <now>${now}</now>${relation}.`,
+    text: say`The message <fault>${fault}</fault> ${fate}. ${sent.to} ends at <now>${now}</now>${relation}.`,
     focus: {
       sends: [send],
       notes: isApart ? [{ event: last.event, words: `concurrent with ${fault}`, tone: 'now' }] : [],
@@ -70,10 +71,10 @@ function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
 }
 
 /** One counter in which each of two concurrent vectors is ahead. */
-function differences({ value: a }: Stamp, { value: b }: Stamp): string {
+function differences({ value: a }: Stamp, { value: b }: Stamp): Words {
   const ahead = a.findIndex((count, index) => count > (b[index] ?? 0));
   const behind = a.findIndex((count, index) => count < (b[index] ?? 0));
-  return `${a[ahead]} > ${b[ahead]}, but ${a[behind]} < ${b[behind]}`;
+  return say`${a[ahead]} > ${b[ahead]}, but ${a[behind]} < ${b[behind]}`;
 }
 
 /** Compares the last receive event with one of its causes, and with a concurrent event. */
@@ -93,14 +94,14 @@ function ofComparison({ trace }: EndedRun, showsBoth: boolean): OutcomeTelling |
   const compared = clockText(last.value);
   const sentences = [
     cause &&
-      `<settled>${clockText(cause.value)} happened before</settled> <now>${compared}</now>: no counter is larger.`,
+      say`<settled>${clockText(cause.value)} happened before</settled> <now>${compared}</now>: no counter is larger.`,
     other &&
-      `<fault>${clockText(other.value)} is concurrent</fault> with ${cause ? 'it' : `<now>${compared}</now>`}: ${differences(other, last)}.`,
+      say`<fault>${clockText(other.value)} is concurrent</fault> with ${cause ? 'it' : say`<now>${compared}</now>`}: ${differences(other, last)}.`,
   ];
   if (!cause && !other) return undefined;
   return {
     result: 'fine',
-    text: sentences.filter(Boolean).join(' '),
+    text: joined(sentences),
     isKey: true,
     focus: {
       also: cause && path.map(messageTo),

@@ -1,10 +1,11 @@
 /** How many pairs of a run's events are ordered, and how many are concurrent. */
+import { say, type Words } from '#say';
 import { countWhile } from '../../../core/base/count-while.ts';
 import { count } from '../../../core/base/words.ts';
 import type { Trace } from '../../../core/sim/define.ts';
 import { leadsTo } from '../../common/stamped-events.ts';
 
-export function tellPairs(trace: Trace): string | undefined {
+export function tellPairs(trace: Trace): Words | undefined {
   const events = [...trace.steps('stamp')];
   if (events.length < 2) return undefined;
   const lanes = trace.lanes.map((_, lane) => events.filter((id) => trace.lane(id) === lane));
@@ -15,5 +16,5 @@ export function tellPairs(trace: Trace): string | undefined {
   if (concurrent === 0) return 'The vectors put all events in one order. No two are concurrent.';
   if (ordered === 0) return 'The vectors order no pair of events. All are concurrent.';
   const verb = (pairs: number) => (pairs === 1 ? 'is' : 'are');
-  return `${count(ordered, 'pair')} of events ${verb(ordered)} ordered. ${concurrent} more ${verb(concurrent)} concurrent.`;
+  return say`${count(ordered, 'pair')} of events ${verb(ordered)} ordered. ${concurrent} more ${verb(concurrent)} concurrent.`;
 }

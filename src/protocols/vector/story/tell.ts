@@ -1,5 +1,6 @@
 /** The moments of vector clocks: how each vector comes about. */
 
+import { say, type Words } from '#say';
 import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import type { AtEvent, Occasion, Telling, Trace } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
@@ -18,14 +19,14 @@ function ofStamp(stamp: Stamp, { past, decided }: Occasion): Telling {
   if (of === 'local')
     return (
       ofTwoSteps(stamp, past) ?? {
-        text: `${process} had ${had}. A local step adds 1 to its own counter: <now>${now}</now>.`,
+        text: say`${process} had ${had}. A local step adds 1 to its own counter: <now>${now}</now>.`,
         title: `${process} counts`,
         rule: onLocal,
       }
     );
   if (of === 'send')
     return {
-      text: `${process} had ${had}. A send adds 1 to its own counter. The message carries <now>${now}</now>.`,
+      text: say`${process} had ${had}. A send adds 1 to its own counter. The message carries <now>${now}</now>.`,
       title: `${process} sends`,
       rule: onSend,
     };
@@ -33,20 +34,20 @@ function ofStamp(stamp: Stamp, { past, decided }: Occasion): Telling {
   const isCounted = !decided(onReceive)?.departs;
   if (isCounted && received.every((count, at) => count <= (before[at] ?? 0)))
     return {
-      text: `${process} had ${had}. The ${isCopy ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: <now>${now}</now>.`,
+      text: say`${process} had ${had}. The ${isCopy ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: <now>${now}</now>.`,
       title: 'Old news',
       weight: isCopy ? 'key' : 'turn',
     };
-  const larger = (said: string) =>
-    `${process} had ${had}. The message says ${said}. ${process} takes the larger of each`;
+  const larger = (said: Words) =>
+    say`${process} had ${had}. The message says ${said}. ${process} takes the larger of each`;
   const title = `${process} receives`;
   return isCounted
-    ? { text: `${larger(clockText(received))} and adds 1 to its own: <now>${now}</now>.`, title, weight: 'key' }
+    ? { text: say`${larger(clockText(received))} and adds 1 to its own: <now>${now}</now>.`, title, weight: 'key' }
     : {
         text:
           now === clockText(received)
-            ? `${process} receives <now>${now}</now>, but <fault>does not count this event</fault>. Send and receive have the same vector, so their order is lost.`
-            : `${larger(`<now>${clockText(received)}</now>`)}, but <fault>does not count this event</fault>: ${now}.`,
+            ? say`${process} receives <now>${now}</now>, but <fault>does not count this event</fault>. Send and receive have the same vector, so their order is lost.`
+            : say`${larger(say`<now>${clockText(received)}</now>`)}, but <fault>does not count this event</fault>: ${now}.`,
         title,
         rule: onReceive,
         assumes: [sentStamp],
@@ -66,7 +67,7 @@ function ofTwoSteps(stamp: Stamp, past: Trace): Telling | undefined {
   if (other?.of !== 'local' || other.process === stamp.process || past.at(other.event) < past.at(stamp.event))
     return undefined;
   return {
-    text: `${other.process} and ${stamp.process} take a local step. Each adds 1 to its own counter: ${clockText(other.value)} and ${clockText(stamp.value)}.`,
+    text: say`${other.process} and ${stamp.process} take a local step. Each adds 1 to its own counter: ${clockText(other.value)} and ${clockText(stamp.value)}.`,
     title: 'Two local steps',
     covers: (fault) => fault.kind === 'trigger' && fault.process === other.process && fault.timer === 'local',
   };
@@ -99,7 +100,7 @@ function ofPartitionEnd({ event, scenario, past }: AtEvent<'fault'>): Telling | 
   const now = clockText(last.value);
   const fault = clockText(other.value);
   return {
-    text: `The partition ends. <fault>${fault}</fault> on one side and <now>${now}</now> on the other are concurrent: each is ahead in some counter.`,
+    text: say`The partition ends. <fault>${fault}</fault> on one side and <now>${now}</now> on the other are concurrent: each is ahead in some counter.`,
     title: 'The partition ends',
     weight: 'key',
     focus: {

@@ -1,5 +1,6 @@
 /** How a run ends: who had the lock, and whether a holder lost it. */
-import { count, joined, listOf } from '../../../core/base/words.ts';
+import { say, type Words } from '#say';
+import { count, joined, listOf, separated } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   type OutcomeTelling,
@@ -21,16 +22,16 @@ const MAX_NAMES = 5;
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const losers = listOf(evicted(world, trace));
   if (losers) {
-    const plain = `${losers} lost the lock in the middle of the work.`;
-    const text = `${plain} A session can expire although its client is alive.`;
+    const plain = say`${losers} lost the lock in the middle of the work.`;
+    const text = say`${plain} A session can expire although its client is alive.`;
     return { result: 'allowed', text, plain, assumes: [pingInterval, isUpToDate] };
   }
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has asked for anything.' };
   const holders = stepsIn('acquire', trace).flatMap(({ process, detail }) => (detail.isAgain ? [] : process));
   const wakes = trace.steps('wake').length;
   const text = joined([
-    holders.length > 0 && `The lock went to ${holdersText(holders)}.`,
-    tellExpiredOrphan(trace) ?? (wakes > 0 && `That took ${count(wakes, 'notification')}.`),
+    holders.length > 0 && say`The lock went to ${holdersText(holders)}.`,
+    tellExpiredOrphan(trace) ?? (wakes > 0 && say`That took ${count(wakes, 'notification')}.`),
     countStaleReads(trace) > 0 && 'A read missed the latest write, which ZooKeeper allows.',
     trace.steps('read').length > 0 && 'No session read an older value than it had seen.',
   ]);
@@ -53,9 +54,12 @@ export function evicted(world: World, trace: Trace): readonly ProcessId[] {
   return [...new Set([...[...late, ...told].map(({ process }) => process), ...unaware.map(({ id }) => id)])];
 }
 
-function holdersText(all: readonly ProcessId[]): string {
-  if (all.length > MAX_NAMES) return `${count(new Set(all).size, 'client')}, ${all.length} times in all`;
-  return all.map((id, place) => (id === all[place - 1] ? `${id} again` : id)).join(', then ');
+function holdersText(all: readonly ProcessId[]): Words {
+  if (all.length > MAX_NAMES) return say`${count(new Set(all).size, 'client')}, ${all.length} times in all`;
+  return separated(
+    all.map((id, place) => (id === all[place - 1] ? say`${id} again` : id)),
+    ', then ',
+  );
 }
 
 /** A client knows its node from the reply to the create, or by its unique id. */
@@ -67,12 +71,12 @@ export function knownNodes(trace: Trace): ReadonlySet<string> {
   ]);
 }
 
-function tellExpiredOrphan(trace: Trace): string | undefined {
+function tellExpiredOrphan(trace: Trace): Words | undefined {
   const known = knownNodes(trace);
   for (const { detail } of stepsIn('expire', trace)) {
     const orphan = detail.nodes.find((node) => !known.has(node));
     if (orphan)
-      return `${detail.client} never knew of owning ${orphan}, but the session’s expiry deleted it, so it no longer blocks the queue.`;
+      return say`${detail.client} never knew of owning ${orphan}, but the session’s expiry deleted it, so it no longer blocks the queue.`;
   }
   return undefined;
 }

@@ -1,4 +1,5 @@
 /** The sentence of the moment. Of the replication, it tells only a change of leader. */
+import { say } from '#say';
 import { abridged, count } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -39,11 +40,11 @@ export const tell = narration<typeof messages, typeof steps>({
     acquire: ofAcquire,
     expire: (at) => (isReplay(at) ? undefined : ofExpiry(at)),
     release: ({ who, detail }) => ({
-      text: `${who} is done with the lock, and asks ZooKeeper to delete ${detail.node}.`,
+      text: say`${who} is done with the lock, and asks ZooKeeper to delete ${detail.node}.`,
       title: 'The holder is done',
     }),
     recover: ({ who, detail }) => ({
-      text: `${who} lists the nodes and recognizes ${detail.node} by the unique id in its name, so no second node is needed.`,
+      text: say`${who} lists the nodes and recognizes ${detail.node} by the unique id in its name, so no second node is needed.`,
       title: 'The node is found',
       weight: 'key',
       focus: LAST_MESSAGE,
@@ -51,13 +52,13 @@ export const tell = narration<typeof messages, typeof steps>({
     disconnect: ofDisconnect,
     reconnect: (at) => ofSecondCreate(at) ?? ofReconnect(at),
     'give-up': ({ who }) => ({
-      text: `${who} learns that the session has expired, and that the lock is lost. So ${who} does not repeat the unanswered operation.`,
+      text: say`${who} learns that the session has expired, and that the lock is lost. So ${who} does not repeat the unanswered operation.`,
       title: `${who} hears of the expiry`,
       weight: 'key',
       focus: LAST_MESSAGE,
     }),
     'step-down': ({ who }) => ({
-      text: `${who} has heard from no majority since its last check, so it stops leading and serving clients.`,
+      text: say`${who} has heard from no majority since its last check, so it stops leading and serving clients.`,
       title: 'The leader steps down',
       focus: NO_MESSAGES,
     }),
@@ -72,7 +73,7 @@ function ofAnswer(at: Occasion): Telling | undefined {
   if (step?.name === 'read') return ofRead({ ...at, detail: step.detail });
   if (step?.name === 'written') return ofWritten({ ...at, detail: step.detail });
   if (step?.name !== 'synced') return undefined;
-  const text = `${at.who}’s sync returns: ${step.detail.server} has every update that its leader had when the sync arrived.`;
+  const text = say`${at.who}’s sync returns: ${step.detail.server} has every update that its leader had when the sync arrived.`;
   return { text, title: 'Sync returns', focus: LAST_MESSAGE };
 }
 
@@ -80,7 +81,7 @@ function ofAnswer(at: Occasion): Telling | undefined {
 function ofElection({ who, event: { name, detail }, scenario }: AtEvent<'step'>): Telling | undefined {
   const isFirst = detail.term === 1 && who === scenario.processes[0];
   if (name !== 'role' || detail.role !== 'leader' || isFirst) return undefined;
-  const text = `${who} is elected leader. A new leader gives every open session a full timeout.`;
+  const text = say`${who} is elected leader. A new leader gives every open session a full timeout.`;
   return { text, title: `${who} leads`, focus: NO_MESSAGES };
 }
 
@@ -93,7 +94,7 @@ function ofLostReply({ event, past }: AtEvent<'lost'>): Telling | undefined {
   const answer = payloadAt('Reply', past, past.cause(event.id))?.answer;
   if (answer?.type !== 'created') return undefined;
   return {
-    text: `The node ${answer.node} was created, but <fault>the reply is lost</fault>.`,
+    text: say`The node ${answer.node} was created, but <fault>the reply is lost</fault>.`,
     title: 'A reply is lost',
   };
 }
@@ -102,12 +103,12 @@ function ofStop({ who, event, world, scenario: { processes } }: Occasion): Telli
   const fault = `${who} ${event.kind === 'crash' ? 'crashes' : 'is paused'}`;
   const up = withStatus(world(), 'up', processes).length;
   if (processes.includes(who) && 2 * up <= processes.length) {
-    const consequence = `That leaves ${up} of ${count(processes.length, 'server')} running: no majority, which every update needs.`;
-    return { text: `<fault>${fault}</fault>. ${consequence}`, consequence };
+    const consequence = say`That leaves ${up} of ${count(processes.length, 'server')} running: no majority, which every update needs.`;
+    return { text: say`<fault>${fault}</fault>. ${consequence}`, consequence };
   }
   const client = clientIn(world(), who);
   if (!client?.node || !hasNode(newestTree(world()), client.node)) return undefined;
-  const text = `<fault>${fault}</fault>${client.phase === 'holding' ? ' while holding the lock' : ''}, and the heartbeats stop. The node ${client.node} is still in the queue.`;
+  const text = say`<fault>${fault}</fault>${client.phase === 'holding' ? say` while holding the lock` : ''}, and the heartbeats stop. The node ${client.node} is still in the queue.`;
   return { text, assumes: [pingInterval] };
 }
 
@@ -116,14 +117,15 @@ function ofSecondCreate({ who, world }: Occasion): Telling | undefined {
   if (client?.pending?.type !== 'create') return undefined;
   const orphan = newestTree(world()).queue.find((node) => isOrphan(node, [client]));
   if (orphan === undefined) return undefined;
-  const text = `${who} reconnects at ${client.server} and, unaware of ${orphan.name}, asks for a node again. On a new connection, that is a new request.`;
+  const text = say`${who} reconnects at ${client.server} and, unaware of ${orphan.name}, asks for a node again. On a new connection, that is a new request.`;
   return { text, title: `${who} asks again`, weight: 'key', focus: { chain: 1 } };
 }
 
 function ofReconnect({ who, detail: { server, lag } }: AtStep<Reconnection>): Telling {
   const focus = { chain: 2, effects: false };
-  if (lag === 0) return { text: `${who} continues the same session at ${server}.`, title: `${who} reconnects`, focus };
-  const text = `${server} accepts ${who}, although it lacks ${count(lag, 'update')} that ${who} has seen.`;
+  if (lag === 0)
+    return { text: say`${who} continues the same session at ${server}.`, title: `${who} reconnects`, focus };
+  const text = say`${server} accepts ${who}, although it lacks ${count(lag, 'update')} that ${who} has seen.`;
   return { text, title: 'A lagging server accepts', weight: 'key', rule: isUpToDate, focus };
 }
 
@@ -136,12 +138,12 @@ function ofDisconnect({
 }: AtStep<Disconnection>): Telling {
   const weight = wasHolder ? 'key' : 'turn';
   if (reason === 'session expired') {
-    const text = `${who} learns from ${server} that the session has expired${wasHolder ? ', and that the lock is lost' : ''}.`;
+    const text = say`${who} learns from ${server} that the session has expired${wasHolder ? say`, and that the lock is lost` : ''}.`;
     return { text, title: `${who} hears of the expiry`, weight, focus: LAST_MESSAGE };
   }
   if (reason === 'server is behind') {
-    const text = `${server} lacks updates that ${who} has seen, so it refuses the connection.`;
-    const plain = `${server} refuses the connection of ${who}.`;
+    const text = say`${server} lacks updates that ${who} has seen, so it refuses the connection.`;
+    const plain = say`${server} refuses the connection of ${who}.`;
     const isBehind = decided(isUpToDate, past.cause(past.cause(event.id)))?.departs !== true;
     return {
       text,
@@ -152,14 +154,14 @@ function ofDisconnect({
     };
   }
   const causes = {
-    'no leader': `${server} is not up to date with a leader, so it serves no clients`,
-    'connection reset': `${server} has dropped the connection`,
-    'no answer': `${who} gets no answer from ${server} in time`,
-    silence: `${who} has heard nothing from ${server} for too long`,
+    'no leader': say`${server} is not up to date with a leader, so it serves no clients`,
+    'connection reset': say`${server} has dropped the connection`,
+    'no answer': say`${who} gets no answer from ${server} in time`,
+    silence: say`${who} has heard nothing from ${server} for too long`,
   };
-  const cause = isForced(past, event.id) ? `${who}’s wait for ${server} is cut short` : causes[reason];
+  const cause = isForced(past, event.id) ? say`${who}’s wait for ${server} is cut short` : causes[reason];
   return {
-    text: `${cause}. ${who} tries the next server${wasHolder ? ', and does not use the lock meanwhile' : ''}.`,
+    text: say`${cause}. ${who} tries the next server${wasHolder ? say`, and does not use the lock meanwhile` : ''}.`,
     title: `${who} changes server`,
     weight: reason === 'silence' ? weight : 'turn',
     covers: (fault) => fault.kind === 'trigger' && fault.process === who,
@@ -176,8 +178,8 @@ function ofWritten({ who, detail, past }: AtStep<Access>): Telling {
   const grant = lastStep('acquire', past, ({ process }) => process === who);
   const release = lastStep('release', past, ({ process }) => process === who);
   const isHeld = grant?.detail.session === detail.session && grant.id > (release?.id ?? 0);
-  const lock = isHeld ? ' while holding the lock' : '';
-  const text = `${who} has written ${entryText(detail)}${lock}: a majority of the servers has stored it.`;
+  const lock = isHeld ? say` while holding the lock` : '';
+  const text = say`${who} has written ${entryText(detail)}${lock}: a majority of the servers has stored it.`;
   return { text, title: `${who} writes`, focus: { ...LAST_MESSAGE, also: [writeOf(who, detail.server)] } };
 }
 
@@ -187,22 +189,22 @@ function ofRead({ who, detail, world, past }: AtStep<Access>): Telling {
   const focus = { chain: 2, effects: false };
   if (latest.version <= version) {
     const found =
-      detail.value === null ? `finds no value for ${abridged(key, LONGEST_ENTRY)}` : `reads ${entryText(detail)}`;
-    const text = `${who} ${found}. ${server} answers from its own copy, without asking the others.`;
+      detail.value === null ? say`finds no value for ${abridged(key, LONGEST_ENTRY)}` : say`reads ${entryText(detail)}`;
+    const text = say`${who} ${found}. ${server} answers from its own copy, without asking the others.`;
     return { text, title: `${who} reads`, focus };
   }
   const isNewer = (one: Access) => one.key === key && one.session === session && one.version > version;
   const written = lastStep('written', past, (one) => isNewer(one.detail))?.detail;
   const seen = written ?? lastStep('read', past, (one) => isNewer(one.detail))?.detail;
-  const fault = detail.value === null ? 'no value' : `the older ${entryText(detail)}`;
+  const fault = detail.value === null ? 'no value' : say`the older ${entryText(detail)}`;
   if (seen === undefined) {
-    const plain = `${who} reads <fault>${fault}</fault> from ${server}, although ${entryText({ key, ...latest })} is committed.`;
-    const text = `${plain} ZooKeeper allows such a stale read.`;
+    const plain = say`${who} reads <fault>${fault}</fault> from ${server}, although ${entryText({ key, ...latest })} is committed.`;
+    const text = say`${plain} ZooKeeper allows such a stale read.`;
     return { text, plain, assumes: [isUpToDate], title: 'A stale read', weight: 'key', focus };
   }
   const also = written ? [writeOf(who, seen.server)] : [];
   return {
-    text: `${who} ${written ? 'wrote' : 'read'} ${entryText(seen)}, but now reads <fault>${fault}</fault> from ${server}, which had fallen behind.`,
+    text: say`${who} ${written ? 'wrote' : 'read'} ${entryText(seen)}, but now reads <fault>${fault}</fault> from ${server}, which had fallen behind.`,
     title: 'Back in time',
     weight: 'harm',
     focus: { ...LAST_MESSAGE, also, fault: { type: 'Reply', from: server, to: who } },

@@ -1,4 +1,5 @@
 /** A majority of servers is enough, and a session outlives a short silence. */
+import { say } from '#say';
 import { lengthText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
@@ -38,6 +39,6 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   const isBack = heard.some((one) => trace.word(one) === 'Pong' && trace.at(trace.cause(one)) > end);
   if (!isBack || end - start >= sessionTimeout || !heard.some((one) => trace.at(one) <= start)) return undefined;
   return ifHarmless(
-    `A session ends only after ${lengthText(sessionTimeout)} without a heartbeat, so ${id} keeps its session.`,
+    say`A session ends only after ${lengthText(sessionTimeout)} without a heartbeat, so ${id} keeps its session.`,
   );
 }

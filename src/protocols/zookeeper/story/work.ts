@@ -1,4 +1,5 @@
 /** What the service is for, and what each process waits for. */
+import { say } from '#say';
 import {
   countMeasure,
   harmMeasure,
@@ -70,16 +71,16 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   const { phase, pending } = client;
   if (phase === 'connecting' || phase === 'disconnected') return waitForSession(client, world);
   if (pending !== null)
-    return { text: `${who} waits for ${client.server} to answer “${callText(pending)}”.`, needs: [client.server] };
+    return { text: say`${who} waits for ${client.server} to answer “${callText(pending)}”.`, needs: [client.server] };
   if (phase !== 'waiting') return undefined;
   const node = newestTree(world).queue.find(({ name }) => name === client.watched);
   if (node === undefined)
-    return { text: `${who} waits for the news that ${client.watched} is gone.`, needs: [client.server] };
+    return { text: say`${who} waits for the news that ${client.watched} is gone.`, needs: [client.server] };
   const [first = node] = newestTree(world).queue;
   if (isOrphan(first, clientsIn(world)))
-    return { text: `${who} waits behind ${first.name}, which ${first.client} keeps alive without knowing it.` };
+    return { text: say`${who} waits behind ${first.name}, which ${first.client} keeps alive without knowing it.` };
   return {
-    text: `${who} waits until ${node.client}’s ${node.name} is released or its session expires.`,
+    text: say`${who} waits until ${node.client}’s ${node.name} is released or its session expires.`,
     needs: [node.client],
   };
 }
@@ -89,7 +90,7 @@ function waitOfServer(who: ProcessId, world: World, servers: readonly ProcessId[
   if (state === undefined || isServing(state.member)) return undefined;
   return (
     lackOfMajority({ world, servers, groupsOf: () => [servers] }, who) ?? {
-      text: `${who} serves no clients until it has caught up with a leader.`,
+      text: say`${who} serves no clients until it has caught up with a leader.`,
       needs: servers,
     }
   );
@@ -99,11 +100,11 @@ function waitForSession({ id, servers, zxid }: SeenClient, world: World): Wait {
   const reached = inReach(world, id, servers);
   const waits = reached.map((via) => waitOfServer(via, world, servers));
   if (reached[0] && waits[0] && waits.every(Boolean)) return { ...waits[0], via: reached[0] };
-  if (zxid > newestTree(world).zxid) return { text: `${id} has seen updates that no server has now.` };
+  if (zxid > newestTree(world).zxid) return { text: say`${id} has seen updates that no server has now.` };
   return {
-    text: `${id} looks for a server that has a leader and is up to date.`,
+    text: say`${id} looks for a server that has a leader and is up to date.`,
     assumes: [isUpToDate],
-    plain: `${id} looks for a server that accepts the session.`,
+    plain: say`${id} looks for a server that accepts the session.`,
     needs: servers,
   };
 }

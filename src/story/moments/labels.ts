@@ -1,8 +1,9 @@
 /**
- * Finds the data in a sentence or a label: ids, numbers, the scenario's own keys and values, and quoted captions.
- * These stay when the words around them change.
+ * Splits labels into ids and values. A label is a cell, a caption, or a text that was put into a sentence, such as
+ * `x=3`, `vote? 2` or `S1 and S2`.
  */
 
+import { memoize } from '../../core/base/memoize.ts';
 import { exactLength } from '../../core/base/words.ts';
 import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -15,10 +16,15 @@ const TOKEN =
   /\[[\d, ]+\]|\d[\d.,]*\s[mµ]?s\b|\$?[\p{sc=Latin}\d]+(?:(?:\+?=|[.,-](?=\d)|(?<=\d)\.)[\p{sc=Latin}\d]+)*/gu;
 
 /** A protocol writes their ids, and an author may write the names that the scenario gives. */
-export function processesIn({ scenario, trace }: Run, text: string): readonly ProcessId[] {
-  const ids = (text.match(TOKEN) ?? []).filter((token) => trace.lanes.includes(token));
-  const named = Object.entries(scenario.names ?? {}).flatMap(([id, name]) => (hasName(text, name) ? id : []));
+export function processesIn({ scenario, trace }: Run, labels: readonly string[]): readonly ProcessId[] {
+  const ids = labels.flatMap(tokensOf).filter((token) => trace.lanes.includes(token));
+  const isNamed = (name: string) => labels.some((label) => hasName(label, name));
+  const named = Object.entries(scenario.names ?? {}).flatMap(([id, name]) => (isNamed(name) ? id : []));
   return [...new Set([...ids, ...named])];
+}
+
+function tokensOf(label: string): readonly string[] {
+  return label.match(TOKEN) ?? [];
 }
 
 function hasName(text: string, name: string): boolean {
@@ -27,13 +33,15 @@ function hasName(text: string, name: string): boolean {
 }
 
 /** An assignment also gives a word that it assigns, since a cell may hold only that: `x=red` and `red`. */
-export function valuesIn({ scenario, trace }: Run, text: string): readonly string[] {
+export function valuesIn({ scenario, trace }: Run, labels: readonly string[]): readonly string[] {
   const words = ownWords(scenario);
-  const tokens = (text.match(TOKEN) ?? []).filter(
-    (token) => !trace.lanes.includes(token) && (/[\d=]/.test(token) || words.has(token)),
-  );
+  const tokens = labels
+    .flatMap(tokensOf)
+    .filter((token) => !trace.lanes.includes(token) && (/[\d=]/.test(token) || words.has(token)));
   const assigned = tokens.flatMap((token) => /=(\D+)$/.exec(token)?.[1] ?? []);
-  const quoted = [...text.matchAll(QUOTATION)].map(([, curly, angled, straight]) => curly ?? angled ?? straight ?? '');
+  const quoted = labels
+    .flatMap((label) => [...label.matchAll(QUOTATION)])
+    .map(([, curly, angled, straight]) => curly ?? angled ?? straight ?? '');
   return [...new Set([...tokens.map(inOneSpelling), ...assigned, ...quoted])];
 }
 
@@ -49,12 +57,12 @@ function inOneSpelling(token: string): string {
 /** Whether a label, such as a cell or a caption, has one of these ids or values. */
 export function hasAnyOf(label: string, data: readonly string[]): boolean {
   const known = data.map(comparable);
-  return [label, ...(label.match(TOKEN) ?? [])].some((token) => known.includes(comparable(token)));
+  return [label, ...tokensOf(label)].some((token) => known.includes(comparable(token)));
 }
 
 /** Whether a label has one of them, and no other number or assignment. */
 export function hasOnly(label: string, data: readonly string[]): boolean {
-  const tokens = (label.match(TOKEN) ?? []).filter((token) => /[\d=]/.test(token));
+  const tokens = tokensOf(label).filter((token) => /[\d=]/.test(token));
   return data.includes(label) || (hasAnyOf(label, data) && tokens.every((token) => hasAnyOf(token, data)));
 }
 
@@ -68,20 +76,11 @@ function comparable(token: string): string {
   return inOneSpelling(token).replace(/[$\s]/g, '');
 }
 
-const cache = new WeakMap<Scenario, ReadonlySet<string>>();
-
 /** The keys and values of its requests. */
-export function ownWords(scenario: Scenario): ReadonlySet<string> {
-  const known =
-    cache.get(scenario) ??
-    new Set(
-      scenario.workload
-        .flatMap(({ key, value, expected, args = {} }) => [key, value, expected, ...Object.values(args)])
-        .filter((one) => typeof one === 'string'),
-    );
-  cache.set(scenario, known);
-  return known;
-}
+export const ownWords = memoize(({ workload }: Scenario): ReadonlySet<string> => {
+  const all = workload.flatMap(({ key, value, expected, args = {} }) => [key, value, expected, ...Object.values(args)]);
+  return new Set(all.filter((one) => typeof one === 'string'));
+});
 
 /** Blue then stands for that value, and cannot mark the present step. */
 export function hasBlueValue(scenario: Scenario): boolean {
