@@ -71,6 +71,29 @@ export function text(words: string, { x, y }: Point, font: Font, fill: Color, an
   return { kind: 'text', text: words, font, fill, box, anchor };
 }
 
+/** Lines of text below `top`, each `pitch` high. */
+export function linesBelow(
+  lines: readonly string[],
+  top: Point,
+  pitch: number,
+  font: Font,
+  fill: Color,
+  anchor: Anchor = 'start',
+): readonly TextShape[] {
+  return lines.map((words, index) => text(words, { x: top.x, y: top.y + (index + 0.5) * pitch }, font, fill, anchor));
+}
+
+/** Lines of text around `centre`, each `pitch` high. */
+export function centredLines(
+  lines: readonly string[],
+  centre: Point,
+  pitch: number,
+  font: Font,
+  fill: Color,
+): readonly TextShape[] {
+  return linesBelow(lines, { x: centre.x, y: centre.y - (lines.length * pitch) / 2 }, pitch, font, fill, 'middle');
+}
+
 /** Keeps lines from running through the text. */
 export function withBackground(shape: TextShape): readonly Shape[] {
   return labelled(shape.text, [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape]);

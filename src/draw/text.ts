@@ -44,6 +44,10 @@ export function textWidth(text: string, font: Font): number {
   return Math.ceil((width * font.size) / 1000);
 }
 
+export function widestOf(lines: readonly string[], font: Font): number {
+  return Math.max(0, ...lines.map((line) => textWidth(line, font)));
+}
+
 /** The width of one column in the monospaced font, px. For text that is wrapped or cut by its number of characters. */
 export function columnWidth(fontSize: number): number {
   return (MONO_WIDTH * fontSize) / 1000;
@@ -88,11 +92,17 @@ export function wrapped(text: string, font: Font, width: number): readonly strin
 export function balanced(text: string, font: Font, width: number): readonly string[] {
   let lines = wrapped(text, font, width);
   while (lines.length > 1) {
-    const narrower = wrapped(text, font, Math.max(...lines.map((line) => textWidth(line, font))) - 1);
+    const narrower = wrapped(text, font, widestOf(lines, font) - 1);
     if (narrower.length > lines.length || narrower.some((line) => line.endsWith('…'))) break;
     lines = narrower;
   }
   return lines;
+}
+
+/** At most `most` of the lines. The last has as much of the rest as fits. */
+export function firstLines(lines: readonly string[], most: number, font: Font, width: number): readonly string[] {
+  if (lines.length <= most) return lines;
+  return [...lines.slice(0, most - 1), fitted(lines.slice(most - 1).join(' '), font, width)];
 }
 
 /** Splits text into words with their trailing spaces. `Replica 2`, `20 ms` and `[2 2 0]` are one word each. */

@@ -36,6 +36,20 @@ export function trackThrough(points: readonly Point[]): Track {
   return { points, length: segmentsOf(points).reduce((sum, [a, b]) => sum + distance(a, b), 0) };
 }
 
+export function horizontal(y: number, from: number, to: number): Segment {
+  return [
+    { x: from, y },
+    { x: to, y },
+  ];
+}
+
+export function vertical(x: number, from: number, to: number): Segment {
+  return [
+    { x, y: from },
+    { x, y: to },
+  ];
+}
+
 function segmentsOf(points: readonly Point[]): readonly Segment[] {
   return points.slice(1).map((point, index) => [points[index] ?? point, point]);
 }

@@ -5,8 +5,8 @@ import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { Color } from '../draw/colors.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
-import { circle, path, type Shape, text } from '../draw/shapes.ts';
-import { balanced, FONTS, type Font, fitted, textWidth } from '../draw/text.ts';
+import { circle, linesBelow, path, type Shape, text } from '../draw/shapes.ts';
+import { balanced, FONTS, type Font, firstLines, textWidth } from '../draw/text.ts';
 import { keyMoment } from '../story/moments/moments.ts';
 import { endOf } from '../story/view/first-view.ts';
 import { onSurface } from './illustrator.ts';
@@ -56,11 +56,8 @@ export function textPreview(title: string, description: string): PictureFile {
 
 function paragraph(words: string, font: Font, top: number, maxLines: number, color: Color): readonly Shape[] {
   const width = PREVIEW_SIZE.width - 2 * MARGIN;
-  const lines = balanced(words, font, width);
-  return lines.slice(0, maxLines).map((line, index) => {
-    const shown = index < maxLines - 1 ? line : fitted(lines.slice(index).join(' '), font, width);
-    return text(shown, { x: MARGIN, y: top + (index + 0.5) * LINE_HEIGHT * font.size }, font, color);
-  });
+  const lines = firstLines(balanced(words, font, width), maxLines, font, width);
+  return linesBelow(lines, { x: MARGIN, y: top }, LINE_HEIGHT * font.size, font, color);
 }
 
 function previewOf(layers: Drawing['layers'], title: string): PictureFile {

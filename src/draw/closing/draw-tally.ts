@@ -5,8 +5,8 @@ import type { Point, Size } from '../../core/base/geometry.ts';
 import type { Mark, OperationRow, TallyItem, WorkItem } from '../../story/outcome/tally.ts';
 import { type Hue, soft } from '../colors.ts';
 import { type Layer, layer } from '../drawing.ts';
-import { circle, line, rect, type Shape, text } from '../shapes.ts';
-import { FONTS, type Font, fitted, textWidth, wrapped } from '../text.ts';
+import { circle, line, linesBelow, rect, type Shape, text } from '../shapes.ts';
+import { FONTS, type Font, firstLines, textWidth, wrapped } from '../text.ts';
 
 export interface DrawnTally {
   /** Their origin is the tally's top left corner. */
@@ -208,12 +208,8 @@ function marked(words: string, mark: Mark, { x, y }: Point, { width, em }: Room)
   return { shapes: [...symbol, ...shapes], height };
 }
 
-function paragraph(words: string, { x, y }: Point, width: number, font: Font, color: Hue | 'ink' | 'muted'): Block {
-  const all = wrapped(words, font, width);
-  const lines =
-    all.length <= MAX_LINES
-      ? all
-      : [...all.slice(0, MAX_LINES - 1), fitted(all.slice(MAX_LINES - 1).join(' '), font, width)];
-  const shapes = lines.map((one, index) => text(one, { x, y: y + (index + 0.5) * LINE * font.size }, font, color));
+function paragraph(words: string, corner: Point, width: number, font: Font, color: Hue | 'ink' | 'muted'): Block {
+  const lines = firstLines(wrapped(words, font, width), MAX_LINES, font, width);
+  const shapes = linesBelow(lines, corner, LINE * font.size, font, color);
   return { shapes, height: lines.length * LINE * font.size };
 }

@@ -1,4 +1,5 @@
 /** A diagram: a figure of a protocol that is not about its processes and messages, such as a table. */
+
 import type { Box, Size } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { World } from '../../core/sim/world.ts';
@@ -6,7 +7,7 @@ import type { Selection, Target } from '../../story/view/selection.ts';
 import type { Color } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { Run } from '../scene/input/content.ts';
-import { type Shape, text } from '../shapes.ts';
+import { linesBelow, type Shape } from '../shapes.ts';
 import { FONTS, type Font, wrapped } from '../text.ts';
 
 /** One with `prepare` needs long work first, such as other runs. That is done once for a scenario. */
@@ -67,8 +68,6 @@ export function* diagramDrawer(
 }
 
 export function paragraph(words: string, room: number, color: Color = 'ink', font: Font = FONTS.label): Block {
-  const shapes = wrapped(words, font, room).map((line, index) =>
-    text(line, { x: 0, y: (index + 0.5) * LINE }, font, color),
-  );
+  const shapes = linesBelow(wrapped(words, font, room), { x: 0, y: 0 }, LINE, font, color);
   return { words, shapes, width: Math.max(0, ...shapes.map(({ box }) => box.width)), height: shapes.length * LINE };
 }

@@ -1,11 +1,13 @@
 /** What a process has to decide by: a card for the message that arrives, an arrow, and a card for its own state; or one card. */
+
 import { type Box, centreOf, type Point } from '../../core/base/geometry.ts';
 import type { Cells } from '../../core/questions/practice.ts';
 import { type Hue, hueNamedIn, hueOf, soft } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { drawArrow } from '../scene/elements/arrow.ts';
-import { line, rect, type Shape, text } from '../shapes.ts';
+import { line, linesBelow, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth, wrapped } from '../text.ts';
+import { vertical } from '../track.ts';
 
 interface GivenCard {
   readonly title: string;
@@ -46,10 +48,7 @@ export function drawGivenCards(cards: readonly GivenCard[], isSideBySide: boolea
         { x: 0, y: (height - first) / 2 },
         { x: WIDTH + ARROW.beside, y: (height - second) / 2 },
       ]
-    : [
-        { x: 0, y: 0 },
-        { x: 0, y: first + ARROW.between },
-      ];
+    : vertical(0, 0, first + ARROW.between);
   const ends = isSideBySide
     ? [WIDTH, WIDTH + ARROW.beside].map((x) => ({ x, y: height / 2 }))
     : [first, first + ARROW.between].map((y) => ({ x: WIDTH / 2, y }));
@@ -88,12 +87,7 @@ function drawRow({ label, value }: GivenRow, top: number): Part {
   const drawn = typeof shown === 'string' ? drawWords(shown, valueTop) : drawCells(shown, valueTop);
   const labelTop = top + (isBelow || typeof shown === 'string' ? 0 : RULER + (CELL - LINE) / 2);
   return {
-    shapes: [
-      ...labels.map((words, place) =>
-        text(words, { x: PAD, y: labelTop + (place + 0.5) * LINE }, FONTS.label, 'muted'),
-      ),
-      ...drawn.shapes,
-    ],
+    shapes: [...linesBelow(labels, { x: PAD, y: labelTop }, LINE, FONTS.label, 'muted'), ...drawn.shapes],
     height: Math.max(labelTop + labels.length * LINE, valueTop + drawn.height) - top,
   };
 }
@@ -102,9 +96,7 @@ function drawWords(words: string, top: number): Part {
   const lines = wrapped(words, FONTS.value, WIDTH - 2 * PAD);
   const color = hueNamedIn(words) ?? 'ink';
   return {
-    shapes: lines.map((one, place) =>
-      text(one, { x: WIDTH - PAD, y: top + (place + 0.5) * LINE }, FONTS.value, color, 'end'),
-    ),
+    shapes: linesBelow(lines, { x: WIDTH - PAD, y: top }, LINE, FONTS.value, color, 'end'),
     height: lines.length * LINE,
   };
 }

@@ -1,9 +1,10 @@
 /** A table. Its texts wrap where room is short, but no word is cut: then it is wider than asked. */
+
 import { sum } from 'd3';
 import { type Box, clamp } from '../../core/base/geometry.ts';
 import type { Color } from '../colors.ts';
 import { path, rect, type Shape, text } from '../shapes.ts';
-import { FONTS, textWidth, wordsOf, wrapped } from '../text.ts';
+import { FONTS, textWidth, widestOf, wordsOf, wrapped } from '../text.ts';
 import { type Block, LINE } from './diagram.ts';
 
 export interface TableRow {
@@ -58,7 +59,7 @@ export function table(columns: readonly string[], body: readonly TableRow[], roo
 }
 
 function columnWidths(columns: readonly (readonly Cell[])[], room: number): readonly number[] {
-  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map((one) => textWidth(one, FONTS.strong)));
+  const widest = (texts: readonly string[]) => widestOf(texts, FONTS.strong);
   const needs = columns.map((cells) => {
     const texts = cells.flatMap(entriesOf).map(([words]) => words);
     const charts = cells.filter(isChart);

@@ -1,9 +1,10 @@
 /** A log without clocks as lanes: what is drawn, and where. Lines are evenly spaced, in the order of the log. */
+
 import { least, range } from 'd3';
 import { clamp, type Point, type Size } from '../../core/base/geometry.ts';
 import { CAUSAL_STEP } from '../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
-import { FONTS, textWidth } from '../text.ts';
+import { FONTS, widestOf } from '../text.ts';
 import { shown, type TimeScale, timeAt, timeScale, xOf } from '../timeline/axes/scale.ts';
 
 /** A row is a line's index among the lines that pass the filter. */
@@ -75,7 +76,7 @@ export function layoutPlainLanes(lanes: PlainLanes, window: TimeSpan, size: Size
 }
 
 export function namesWidth(names: readonly string[], width: number): number {
-  const widest = Math.max(0, ...names.map((name) => textWidth(name, NAME_FONT)));
+  const widest = widestOf(names, NAME_FONT);
   return Math.min(widest + 2 * NAME_MARGIN, 190, Math.round(width / 3));
 }
 

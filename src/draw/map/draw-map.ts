@@ -14,7 +14,7 @@ import { withNames } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { SentencePart } from '../sentence.ts';
 import { rect, text } from '../shapes.ts';
-import { FONTS, type Font, fitted, textWidth } from '../text.ts';
+import { FONTS, type Font, fitted, widestOf } from '../text.ts';
 import { drawMapAxis } from './map-axis.ts';
 import { drawPremise } from './map-premise.ts';
 import { drawLegend, drawSpan, MARK_WIDTH, type Mark } from './map-spans.ts';
@@ -54,7 +54,7 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
   const small: Font = { ...font, size: Math.min(font.size, 14) };
   const nameFont: Font = { ...FONTS.name, size: font.size + 1 };
   const names = map.targets.map((target) => targetName(run, target));
-  const longest = Math.max(...names.map((name) => textWidth(name, nameFont)));
+  const longest = widestOf(names, nameFont);
   const above = width < NARROW && longest > width / (size.height < LOW ? 3 : 5) ? nameFont.size + 5 : 0;
   const nameWidth = above > 0 ? width - 2 * MARGIN.x : Math.min(longest, width / 3);
   const x = MARGIN.x + (above > 0 ? 0 : nameWidth + 12);

@@ -1,10 +1,12 @@
 /** Above a map's rows: the run's moments, with as much of their titles and times as fits. */
+
 import { type Box, clamp } from '../../core/base/geometry.ts';
 import { timeText } from '../../core/base/words.ts';
 import { type MapPlan, shareAt } from '../../story/map/map-plan.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import { line, rect, type Shape, text } from '../shapes.ts';
-import { type Font, fitted, textWidth, wrapped } from '../text.ts';
+import { type Font, firstLines, textWidth, wrapped } from '../text.ts';
+import { vertical } from '../track.ts';
 
 export interface MapAxis {
   readonly shapes: readonly Shape[];
@@ -26,10 +28,9 @@ export function drawMapAxis(
   const pitch = area.width / Math.max(plan.moments.length, 1);
   const lineHeight = font.size + 3;
   const room = Math.min(pitch - 6, 200);
-  const titles = plan.moments.map(({ title }) => {
-    const [first = '', ...rest] = wrapped(withNames(run, title), font, room);
-    return pitch < TITLE_PITCH || isLow ? [] : [first, fitted(rest.join(' '), font, room)].filter(Boolean);
-  });
+  const titles = plan.moments.map(({ title }) =>
+    pitch < TITLE_PITCH || isLow ? [] : firstLines(wrapped(withNames(run, title), font, room), 2, font, room),
+  );
   const lines = Math.max(0, ...titles.map(({ length }) => length));
   const timeEvery = Math.ceil((1.5 * textWidth(timeText(plan.to), font)) / pitch);
   const height = CHIP + 2 + (lines + (isLow ? 0 : 1)) * lineHeight + TICK;
@@ -52,13 +53,7 @@ export function drawMapAxis(
       text(String(index + 1), { x, y: CHIP / 2 }, { ...font, weight: 650 }, 'ink', 'middle'),
       ...(titles[index] ?? []).map((words, row) => centred(words, row, 'ink')),
       ...(isLow || fromEnd % timeEvery !== 0 ? [] : [centred(timeText(at), lines, 'muted')]),
-      line(
-        [
-          { x, y: height - TICK },
-          { x, y: height },
-        ],
-        { stroke: 'muted', strokeWidth: 1 },
-      ),
+      line(vertical(x, height - TICK, height), { stroke: 'muted', strokeWidth: 1 }),
     ];
   });
   return { shapes, height };

@@ -1,4 +1,5 @@
 /** Above a map: which run it is, and how that run ends without the new fault. */
+
 import * as strings from '#strings/map.ts';
 import { joined, timeText } from '../../core/base/words.ts';
 import type { Fault } from '../../core/model/scenario.ts';
@@ -9,8 +10,8 @@ import { faultLabels } from '../../story/faults/fault-label.ts';
 import type { MapPlan } from '../../story/map/map-plan.ts';
 import { withNames } from '../../story/names.ts';
 import { isAction } from '../../story/origin.ts';
-import { text } from '../shapes.ts';
-import { type Font, fitted, wrapped } from '../text.ts';
+import { linesBelow } from '../shapes.ts';
+import { type Font, firstLines, wrapped } from '../text.ts';
 
 const MAX_FAULTS_NAMED = 2;
 const MAX_LINES = 2;
@@ -19,12 +20,9 @@ const GAP_BELOW = 10;
 /** Its corner is the origin. */
 export function drawPremise(run: Simulation, { ending }: MapPlan, width: number, font: Font) {
   const paragraphs = [tellSetting(run), ending && strings.withoutNewFault(withNames(run, ending))];
-  const lines = paragraphs.flatMap((paragraph) => {
-    const all = wrapped(paragraph, font, width);
-    return [...all.slice(0, MAX_LINES - 1), fitted(all.slice(MAX_LINES - 1).join(' '), font, width)].filter(Boolean);
-  });
+  const lines = paragraphs.flatMap((paragraph) => firstLines(wrapped(paragraph, font, width), MAX_LINES, font, width));
   const lineHeight = font.size + 4;
-  const shapes = lines.map((line, row) => text(line, { x: 0, y: (row + 0.5) * lineHeight }, font, 'muted'));
+  const shapes = linesBelow(lines, { x: 0, y: 0 }, lineHeight, font, 'muted');
   return { shapes, height: lines.length * lineHeight + GAP_BELOW };
 }
 

@@ -4,7 +4,7 @@ import * as strings from '#strings/map.ts';
 import { type Box, clamp } from '../../core/base/geometry.ts';
 import { type Difference, isWorse } from '../../story/effects/difference.ts';
 import { SEVERITY_WORDS } from '../../story/map/spans.ts';
-import { rect, type Shape, text } from '../shapes.ts';
+import { linesBelow, rect, type Shape, text } from '../shapes.ts';
 import { balanced, type Font, textWidth, wrapped } from '../text.ts';
 import { PALE, SEVERITY_STYLES } from './severity-styles.ts';
 
@@ -42,11 +42,7 @@ export function drawSpan({ box, shown, marks }: SpanShown, wordings: readonly st
   return [
     rect(box, Math.min(3, box.width / 3), paint),
     ...marks.map((mark) => rect({ ...mark, y: box.y + room, height: markHeight }, 0, { fill: strong })),
-    ...lines
-      .filter(Boolean)
-      .map((one, row) =>
-        text(one, { x: box.x + box.width / 2, y: top + (row + 0.5) * lineHeight }, font, ink, 'middle'),
-      ),
+    ...linesBelow(lines.filter(Boolean), { x: box.x + box.width / 2, y: top }, lineHeight, font, ink, 'middle'),
   ];
 }
 

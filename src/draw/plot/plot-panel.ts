@@ -17,7 +17,8 @@ import {
 import type { Variant } from '../../story/plot/variants.ts';
 import type { Color } from '../colors.ts';
 import { line, path, rect, rounded, type Shape, text } from '../shapes.ts';
-import { type Font, fitted, textWidth, wrapped } from '../text.ts';
+import { type Font, firstLines, textWidth, wrapped } from '../text.ts';
+import { vertical } from '../track.ts';
 import { type DrawnDot, dotRadius, drawDots, placeDots } from './plot-dots.ts';
 import { type PlotScale, plotScale } from './plot-scale.ts';
 
@@ -136,21 +137,15 @@ function drawAxis(scale: PlotScale, metric: Metric, { box, font }: PanelPlace): 
   const bottom = box.y + box.height;
   const lineAt = (number: number) => bottom + (number + 0.7) * (font.size + 3);
   const bold: Font = { ...font, weight: 650 };
-  const [first = '', ...rest] = wrapped(scale.isLog ? strings.onLogScale(metric.name) : metric.name, bold, box.width);
+  const name = wrapped(scale.isLog ? strings.onLogScale(metric.name) : metric.name, bold, box.width);
   return [
     ...scale.ticks.flatMap(({ x, words }) => [
-      line(
-        [
-          { x, y: box.y },
-          { x, y: bottom },
-        ],
-        { stroke: 'line', strokeWidth: 1 },
-      ),
+      line(vertical(x, box.y, bottom), { stroke: 'line', strokeWidth: 1 }),
       text(words, { x, y: lineAt(0) }, font, 'muted', 'middle'),
     ]),
-    ...[first, fitted(rest.join(' '), bold, box.width)]
-      .filter(Boolean)
-      .map((words, index) => text(words, { x: box.x + box.width / 2, y: lineAt(index + 1) }, bold, 'ink', 'middle')),
+    ...firstLines(name, 2, bold, box.width).map((words, index) =>
+      text(words, { x: box.x + box.width / 2, y: lineAt(index + 1) }, bold, 'ink', 'middle'),
+    ),
   ];
 }
 

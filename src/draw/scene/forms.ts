@@ -13,7 +13,7 @@ import { grownNeeds } from './needs/needs-for.ts';
 import type { SpaceNeeds } from './needs/space-needs.ts';
 import { annotated } from './overlays/with-marks.ts';
 import { PHASES } from './phases/form.ts';
-import type { Form, Picture } from './picture.ts';
+import type { Draw, Form } from './picture.ts';
 import { ROUTING } from './routing/form.ts';
 import { TREE } from './tree/form.ts';
 import { XY_CHART } from './xy-chart/form.ts';
@@ -36,11 +36,7 @@ export function withNeedsOf(needs: SpaceNeeds, input: SceneInput): SpaceNeeds {
   return grownNeeds(formOf, needs, input);
 }
 
-export function arrangeScene(
-  needs: SpaceNeeds,
-  size: Size,
-  places: Places = NO_PLACES,
-): (input: SceneInput) => Picture {
+export function arrangeScene(needs: SpaceNeeds, size: Size, places: Places = NO_PLACES): Draw {
   return annotated(formOf(needs.scene)).arrange(needs, size, places);
 }
 

@@ -24,8 +24,10 @@ export interface Form {
   /** The layout also depends on up to this many events after the playhead, so the page's first picture waits for them. */
   readonly readsAhead?: number;
   /** Computes the layout for the whole run, and returns a function that draws one point in time. */
-  arrange(needs: SpaceNeeds, size: Size, places: Places): (input: SceneInput) => Picture;
+  arrange(needs: SpaceNeeds, size: Size, places: Places): Draw;
 }
+
+export type Draw = (input: SceneInput) => Picture;
 
 /** From back to front: ground, links, pointers, arrows, cards, flights, labels, the words of the focus. */
 export interface Picture {

@@ -3,6 +3,7 @@
 import * as strings from '#strings/statechart.ts';
 import { lengthOf } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
+import { rounded } from '../shapes.ts';
 import { columnWidth } from '../text.ts';
 import { type Arrow, handledBy, wrap } from './edges.ts';
 
@@ -83,9 +84,5 @@ export function headAt(x: number, y: number, dx: number, dy: number): string {
   const uy = dy / length;
   const bx = x - ux * 9;
   const by = y - uy * 9;
-  return `M${round(x)},${round(y)}L${round(bx - uy * 3.8)},${round(by + ux * 3.8)}L${round(bx + uy * 3.8)},${round(by - ux * 3.8)}Z`;
-}
-
-export function round(value: number): number {
-  return Math.round(value * 10) / 10;
+  return `M${rounded(x)},${rounded(y)}L${rounded(bx - uy * 3.8)},${rounded(by + ux * 3.8)}L${rounded(bx + uy * 3.8)},${rounded(by - ux * 3.8)}Z`;
 }

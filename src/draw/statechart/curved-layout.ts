@@ -1,6 +1,8 @@
 /** Lays out a branching statechart from given state positions, with curved arrows and labels that avoid overlaps. */
+
 import { clamp, lengthOf, type Point, type Size } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
+import { rounded } from '../shapes.ts';
 import {
   boxesFor,
   CHARACTER,
@@ -8,7 +10,6 @@ import {
   headAt,
   LINE,
   type PlacedArrow,
-  round,
   type StateBox,
 } from './chart-layout.ts';
 import { type Arrow, arrowsOf, wrap } from './edges.ts';
@@ -81,7 +82,7 @@ function draft(arrow: Arrow, boxes: ReadonlyMap<string, StateBox>, centre: Point
     const y = from.y + (up * from.height) / 2;
     return {
       arrow,
-      path: `M${round(from.x - 14)},${round(y)}c-12,${up * 32} 40,${up * 32} 29,${up * 7}`,
+      path: `M${rounded(from.x - 14)},${rounded(y)}c-12,${up * 32} 40,${up * 32} 29,${up * 7}`,
       head: headAt(from.x + 14, y + up, -4, -up * 20),
       lines,
       label: { x: from.x, y: y + up * (30 + block.height / 2), ...block },
@@ -95,7 +96,7 @@ function draft(arrow: Arrow, boxes: ReadonlyMap<string, StateBox>, centre: Point
   const end = onBorder(to, control);
   return {
     arrow,
-    path: `M${round(start.x)},${round(start.y)}Q${round(control.x)},${round(control.y)} ${round(end.x)},${round(end.y)}`,
+    path: `M${rounded(start.x)},${rounded(start.y)}Q${rounded(control.x)},${rounded(control.y)} ${rounded(end.x)},${rounded(end.y)}`,
     head: headAt(end.x, end.y, end.x - control.x, end.y - control.y),
     lines,
     label: {
@@ -141,5 +142,8 @@ function separateLabels(labels: readonly Label[], boxes: readonly StateBox[], si
 }
 
 function finish({ label, ...rest }: Draft): PlacedArrow {
-  return { ...rest, label: { x: round(label.x), y: round(label.y - label.height / 2 + LINE / 2), anchor: 'middle' } };
+  return {
+    ...rest,
+    label: { x: rounded(label.x), y: rounded(label.y - label.height / 2 + LINE / 2), anchor: 'middle' },
+  };
 }

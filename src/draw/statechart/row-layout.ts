@@ -1,5 +1,7 @@
 /** Lays out states in a row. Arrows to the next state are straight, self-loops go above, and all others below. */
+
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
+import { rounded } from '../shapes.ts';
 import {
   boxesFor,
   CHARACTER,
@@ -7,7 +9,6 @@ import {
   headAt,
   LINE,
   type PlacedArrow,
-  round,
   type StateBox,
 } from './chart-layout.ts';
 import { type Arrow, arrowsOf, wrap } from './edges.ts';
@@ -38,36 +39,32 @@ export function rowLayout(
   );
   const tallest = Math.max(...[...flat.values()].map(({ height }) => height));
   const row = { boxes: new Map([...flat].map(([id, box]) => [id, { ...box, height: tallest }])), order, pitch };
-  const drawn = placeAll(arrowsOf(chart), row);
-  const height = Math.max(size.height, drawn.bottom - drawn.top + 12);
-  const shift = (height - drawn.bottom - drawn.top) / 2;
+  const arrows = arrowsOf(chart);
+  const { top, bottom } = placeAll(arrows, row, 0);
+  const height = Math.max(size.height, bottom - top + 12);
+  const shift = (height - bottom - top) / 2;
   return {
     width,
     height,
     boxes: [...row.boxes.values()].map((box) => ({ ...box, y: box.y + shift })),
-    arrows: drawn.arrows.map((arrow) => arrow(shift)),
+    arrows: placeAll(arrows, row, shift).placed,
   };
 }
 
-/** A deferred arrow. The vertical shift that centres the chart is known only after everything is placed. */
-type DeferredArrow = (shift: number) => PlacedArrow;
-
-function placeAll(
-  arrows: readonly Arrow[],
-  row: Row,
-): { readonly arrows: readonly DeferredArrow[]; readonly top: number; readonly bottom: number } {
-  const deferred: DeferredArrow[] = [];
+/** `shift` is the y of the row. `top` and `bottom` say how far the chart reaches from there. */
+function placeAll(arrows: readonly Arrow[], row: Row, shift: number) {
+  const placed: PlacedArrow[] = [];
   const placeOf = (id: string) => row.order.indexOf(id);
   const half = ([...row.boxes.values()][0]?.height ?? 0) / 2;
   let top = -half;
-  const bottom = half;
+
   for (const arrow of arrows) {
     const step = placeOf(arrow.to) - placeOf(arrow.from);
     if (step === 0) {
       const lines = wrap(arrow.words, Math.floor(row.pitch / CHARACTER));
       top = Math.min(top, -half - LOOP - 4 - lines.length * LINE);
-      deferred.push((shift) => loop(arrow, row, half, lines, shift));
-    } else if (step === 1) deferred.push((shift) => onward(arrow, row, shift));
+      placed.push(loop(arrow, row, half, lines, shift));
+    } else if (step === 1) placed.push(onward(arrow, row, shift));
   }
   const far = arrows.filter(({ from, to }) => ![0, 1].includes(placeOf(to) - placeOf(from)));
   const span = ({ from, to }: Arrow) => Math.abs(placeOf(to) - placeOf(from));
@@ -80,11 +77,11 @@ function placeAll(
     for (const arrow of own) {
       const lines = wrap(arrow.words, Math.floor((row.pitch * length - 12) / CHARACTER));
       reached = Math.max(reached, depth + lines.length * LINE + 8);
-      const at = depth;
-      deferred.push((shift) => back(arrow, row, half, at, lines, shift));
+
+      placed.push(back(arrow, row, half, depth, lines, shift));
     }
   }
-  return { arrows: deferred, top, bottom: bottom + reached };
+  return { placed, top, bottom: half + reached };
 }
 
 function boxOf(row: Row, id: string): StateBox {
@@ -101,7 +98,7 @@ function onward(arrow: Arrow, row: Row, shift: number): PlacedArrow {
   const bow = 8;
   return {
     arrow,
-    path: `M${round(x1)},${round(y)}Q${round((x1 + x2) / 2)},${round(y - bow)} ${round(x2 - 6)},${round(y - 0.6)}`,
+    path: `M${rounded(x1)},${rounded(y)}Q${rounded((x1 + x2) / 2)},${rounded(y - bow)} ${rounded(x2 - 6)},${rounded(y - 0.6)}`,
     head: headAt(x2 - 1, y, (x2 - x1) / 2, bow),
     lines,
     label: { x: (x1 + x2) / 2, y: y - bow / 2 - 8 - (lines.length - 1) * LINE, anchor: 'middle' },
@@ -115,7 +112,7 @@ function loop(arrow: Arrow, row: Row, half: number, lines: readonly string[], sh
   const x2 = x + 15;
   return {
     arrow,
-    path: `M${x1},${y}C${x1 - 13},${y - LOOP - 4} ${x2 + 13},${y - LOOP - 4} ${round(x2 + 1.5)},${y - 7}`,
+    path: `M${x1},${y}C${x1 - 13},${y - LOOP - 4} ${x2 + 13},${y - LOOP - 4} ${rounded(x2 + 1.5)},${y - 7}`,
     head: headAt(x2, y - 1, -5, LOOP),
     lines,
     label: { x, y: y - LOOP - 5 - (lines.length - 1) * LINE, anchor: 'middle' },
@@ -144,7 +141,7 @@ function back(
   const corner = Math.min(depth, 24);
   return {
     arrow,
-    path: `M${round(x1)},${y}V${low - corner}Q${round(x1)},${low} ${round(x1 + side * corner)},${low}H${round(x2 - side * corner)}Q${round(x2)},${low} ${round(x2)},${low - corner}V${y + 8}`,
+    path: `M${rounded(x1)},${y}V${low - corner}Q${rounded(x1)},${low} ${rounded(x1 + side * corner)},${low}H${rounded(x2 - side * corner)}Q${rounded(x2)},${low} ${rounded(x2)},${low - corner}V${y + 8}`,
     head: headAt(x2, y + 1, 0, -1),
     lines,
     label: { x: (x1 + x2) / 2, y: low + 14, anchor: 'middle' },

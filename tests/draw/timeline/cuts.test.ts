@@ -1,15 +1,22 @@
 import { expect, it } from 'vitest';
 import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
-import { cutStrokes } from '../../../src/draw/timeline/causality/cuts.ts';
+import { drawCuts } from '../../../src/draw/timeline/causality/cuts.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { edited, galleryRun } from '../../support/gallery-run.ts';
 
+const KINDS = { ink: 'cut', 'role-leading': 'forward', fault: 'backward' };
+
 function drawn({ trace, protocol, reached }, until = Infinity) {
   const scale = timeScale({ from: 0, to: reached }, 800);
-  const strokes = cutStrokes({ trace, spec: protocol.cut, rows: layoutRows(3, 3, 300), scale, reached, until });
+  const { shapes } = drawCuts({ trace, spec: protocol.cut, rows: layoutRows(3, 3, 300), scale, reached, until });
+  const strokes = shapes.filter(({ stroke }) => stroke);
   const uprights = [...(strokes.at(-1)?.path ?? '').matchAll(/([\d.]+) [\d.]+V/g)].map(([, x]) => Number(x));
-  return { kinds: strokes.map(({ kind }) => kind), uprights, xAt: (ms) => Math.round(xOf(scale, ms * 1000)) };
+  return {
+    kinds: strokes.map(({ stroke }) => KINDS[stroke]),
+    uprights,
+    xAt: (ms) => Math.round(xOf(scale, ms * 1000)),
+  };
 }
 
 function svgOf(run) {

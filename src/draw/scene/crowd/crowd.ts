@@ -20,7 +20,7 @@ import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls, type WallBoard } from '../elements/walls.ts';
 import type { CardContent } from '../input/content.ts';
-import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { areEndsShown, type SceneInput } from '../input/scene-input.ts';
 import type { Route } from '../layout/arrangement.ts';
 import { narrowestCell } from '../logs/cell.ts';
 import { addPair, largestIn, layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
@@ -134,7 +134,6 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
   const links = drawLinks(input, { board, focus, occupied: isSlide(input) ? occupied : { ...occupied, arrows: [] } })
     .filter(isDrawn)
     .map((link) => (isBare && link.fault === '' ? { ...link, shapes: [] } : link));
-  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     ground: [
       ...(content.scene.crowd?.ring && !isCloseUp(input) ? [drawEllipse(layout.outline)] : []),
@@ -156,10 +155,9 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
     ],
     focus,
     flights: drawFlights(
-      otherMessages(input).filter(isDrawn),
-      (ends) => chord(layout, ends, hasEdges ? BESIDE_EDGE : Number(world.isHeld)),
+      input,
+      (ends) => (isDrawn(ends) ? chord(layout, ends, hasEdges ? BESIDE_EDGE : Number(world.isHeld)) : undefined),
       occupied,
-      isPausedBetween,
     ),
   };
 }

@@ -7,7 +7,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Scene } from '../../../core/scene/scene.ts';
 import type { Color } from '../../colors.ts';
 import { line, type Shape, text } from '../../shapes.ts';
-import { FONTS, fitted, textWidth } from '../../text.ts';
+import { FONTS, fitted, textWidth, widestOf } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { inTwoLines } from '../elements/focus-labels.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
@@ -111,7 +111,7 @@ export function drawLogTable(
 function drawLastEntries(servers: readonly CardContent[], subscript: string, widest: number, area: Box): LogTable {
   const lineAt = (index: number) => area.y + (index + 0.5) * LOG_HEIGHT.least;
   const words = inTwoLines(strings.lastEntry, FONTS.label);
-  const titleWidth = Math.max(...words.map((one) => textWidth(one, FONTS.label))) + GAP;
+  const titleWidth = widestOf(words, FONTS.label) + GAP;
   const pitch = Math.min((area.width - titleWidth) / servers.length, WIDE_CELL);
   const gap = pitch < CELL_WIDTH.least ? GAP / 2 : GAP;
   const boxOf = (index: number) => ({

@@ -1,15 +1,14 @@
 /** Draws the text block beside a disc, with the process's role, rows and note. */
 
-import * as strings from '#strings/scene.ts';
-import { unreachable } from '../../../core/base/assert.ts';
-import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
+import { type Box, centreOf, type Size } from '../../../core/base/geometry.ts';
 import type { Color, Hue } from '../../colors.ts';
-import { circle, rect, type Shape, text } from '../../shapes.ts';
+import { type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { drawCells } from '../elements/cells.ts';
+import { drawGauge } from '../elements/gauge.ts';
 import { type CardContent, FAULT_WORDS, hasChanged, NOTHING, type RowContent } from '../input/content.ts';
-import { contentWidth, PIP, pipsOf } from '../layout/row-size.ts';
+import { contentWidth } from '../layout/row-size.ts';
 import type { CardNeeds } from '../needs/space-needs.ts';
 import type { Seat } from './seats.ts';
 
@@ -157,30 +156,8 @@ function rowLine(row: RowContent, hue: Hue, isNew: boolean): Line {
 }
 
 function drawValue(row: RowContent, box: Box, hue: Hue, isNew: boolean): readonly Shape[] {
-  const { x, width } = box;
-  const { y } = centreOf(box);
-  switch (row.kind) {
-    case 'value':
-      return [text(fitted(row.text, FONTS.value, width), { x, y }, FONTS.value, isNew ? 'accent' : 'ink')];
-    case 'cells':
-      return drawCells({ ...row, positions: [], span: undefined }, box);
-    case 'count': {
-      const pips = Array.from({ length: pipsOf(row) }, (_, index) =>
-        circle({ x: x + PIP.radius + index * PIP.pitch, y }, PIP.radius - 0.5, {
-          fill: index < row.count ? hue : 'surface',
-          stroke: hue,
-        }),
-      );
-      return [...pips, text(strings.countOf(row.count, row.of), { x: x + width, y }, FONTS.strong, hue, 'end')];
-    }
-    case 'level': {
-      const bar = { x, y: y - 5, width, height: 10 };
-      return [
-        rect(bar, 3, { stroke: hue, strokeWidth: 1 }),
-        rect({ ...bar, width: width * clamp(row.share, 0, 1) }, 3, { fill: hue }),
-      ];
-    }
-    default:
-      return unreachable(row);
-  }
+  if (row.kind === 'cells') return drawCells({ ...row, positions: [], span: undefined }, box);
+  if (row.kind !== 'value') return drawGauge(row, box, hue);
+  const at = { x: box.x, y: centreOf(box).y };
+  return [text(fitted(row.text, FONTS.value, box.width), at, FONTS.value, isNew ? 'accent' : 'ink')];
 }

@@ -1,4 +1,5 @@
 /** An anomaly as shapes: its transactions in a row, or in a column where that is too wide, and an arrow back. */
+
 import * as strings from '#strings/transaction-checker.ts';
 import type { Box, Point, Size } from '../../../core/base/geometry.ts';
 import { abridged } from '../../../core/base/words.ts';
@@ -14,6 +15,7 @@ import type {
 import type { Hue } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, fitted, textWidth } from '../../text.ts';
+import { horizontal } from '../../track.ts';
 import { drawArrow, drawPill, pillSize } from './arrow.ts';
 
 interface DrawnAnomaly extends Size {
@@ -192,14 +194,7 @@ function inRow({ cards, between, back }: Chain): DrawnAnomaly {
     const y = MARGIN + PADDING + 7;
     if (label !== undefined)
       shapes.push(
-        ...drawArrow(
-          [
-            { x, y },
-            { x: x + gap, y },
-          ],
-          label.hue,
-          STROKE,
-        ),
+        ...drawArrow(horizontal(y, x, x + gap), label.hue, STROKE),
         ...drawLabel(label, { x: x + gap / 2 - 4, y }, WORDS),
       );
     x += gap;

@@ -3,9 +3,9 @@ import {
   type Box,
   between,
   boxAt,
-  clamp,
   distance,
   distanceToBox,
+  nearestIn,
   type Point,
   padded,
   type Size,
@@ -98,17 +98,17 @@ function extensionToCard(
     if (distanceToBox(point, box) < 1) return [point];
     if (distanceToBox(point, near) > 0 || far > 200) break;
   }
-  return [{ x: clamp(end.x, box.x, box.x + box.width), y: clamp(end.y, box.y, box.y + box.height) }];
+  return [nearestIn(box, end)];
 }
 
-export function pillSize(words: string, sign = 0): Size {
-  return { width: textWidth(words, FONTS.strong) + 2 * PILL.padding + sign, height: PILL.height };
+export function pillSize(words: string): Size {
+  return { width: textWidth(words, FONTS.strong) + 2 * PILL.padding, height: PILL.height };
 }
 
-/** Draws a label in a filled or hollow pill. `sign` reserves width for an icon before the text. */
-export function drawPill(words: string, at: Point, hue: Hue, isHollow: boolean, sign = 0): readonly Shape[] {
+/** Draws a label in a filled or hollow pill. */
+export function drawPill(words: string, at: Point, hue: Hue, isHollow: boolean): readonly Shape[] {
   return [
-    rect(boxAt(at, pillSize(words, sign)), PILL.height / 2, { fill: isHollow ? 'surface' : hue, stroke: hue }),
-    text(words, { x: at.x + sign / 2, y: at.y }, FONTS.strong, isHollow ? hue : 'surface', 'middle'),
+    rect(boxAt(at, pillSize(words)), PILL.height / 2, { fill: isHollow ? 'surface' : hue, stroke: hue }),
+    text(words, at, FONTS.strong, isHollow ? hue : 'surface', 'middle'),
   ];
 }

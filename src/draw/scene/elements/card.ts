@@ -1,7 +1,7 @@
 import { type Box, centreOf } from '../../../core/base/geometry.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import { type Color, type Hue, soft } from '../../colors.ts';
-import { path, rect, rounded, type Shape, text } from '../../shapes.ts';
+import { linesBelow, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, fitted, textWidth } from '../../text.ts';
 import { type CardContent, hasChanged, statusOf } from '../input/content.ts';
 import type { PlacedCard } from '../layout/arrangement.ts';
@@ -76,19 +76,20 @@ export function drawCard(drawing: CardDrawing): DrawnCard {
     });
   });
   const [head, timer] = drawHead(drawing, hue, box);
-  const noteLine = (words: string, index: number) =>
-    text(
-      words,
-      { x: centreOf(note).x, y: note.y + NOTE.padding + (index + 0.5) * NOTE.line },
-      FONTS.strong,
-      isGrey(content.hue) ? 'ink' : content.hue,
-      'middle',
-    );
+  const noteTop = { x: centreOf(note).x, y: note.y + NOTE.padding };
+  const noteLines = linesBelow(
+    lines,
+    noteTop,
+    NOTE.line,
+    FONTS.strong,
+    isGrey(content.hue) ? 'ink' : content.hue,
+    'middle',
+  );
   const shapes = [
     rect(box, RADIUS, { fill: isDown ? 'fault-soft' : 'surface' }),
     ...head,
     ...rows,
-    ...(lines.length === 0 ? [] : [path(partOf(note, box), { fill: tintOf(content.hue) }), ...lines.map(noteLine)]),
+    ...(lines.length === 0 ? [] : [path(partOf(note, box), { fill: tintOf(content.hue) }), ...noteLines]),
     rect(box, RADIUS, {
       ...outlineOf(hue, emphasis),
       dash: content.fault === 'crashed' ? '7 5' : undefined,

@@ -4,12 +4,12 @@ import { type Box, boxAt } from '../../../core/base/geometry.ts';
 import { memoize } from '../../../core/base/memoize.ts';
 import { trackOf } from '../../track.ts';
 import type { CardContent } from '../input/content.ts';
-import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { areEndsShown, type SceneInput } from '../input/scene-input.ts';
 import { arrange } from '../layout/arrange.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { refit } from '../layout/refit.ts';
 import { layoutNeeds, pairKey } from '../needs/space-needs.ts';
-import type { Form, Picture } from '../picture.ts';
+import type { Draw, Form, Picture } from '../picture.ts';
 import { fromCardToCard } from './arrow.ts';
 import { type DrawnCard, drawCard } from './card.ts';
 import { cellRangeOf } from './cell-layout.ts';
@@ -37,6 +37,19 @@ export const CARDS: Form = {
     return (input) => drawScene(input, fitted);
   },
 };
+
+/**
+ * Another form's drawing, but cards where it has none, and for moves by hand. Those need each waiting message with its
+ * words, and buttons. Only cards have room for them.
+ */
+export function orCards(draw: Draw | undefined, ...layout: Parameters<Form['arrange']>): Draw {
+  let drawCards: Draw | undefined;
+  return (input) => {
+    if (draw !== undefined && !input.world.isHeld) return draw(input);
+    drawCards ??= CARDS.arrange(...layout);
+    return drawCards(input);
+  };
+}
 
 /** The drawing order sets the priority of labels: each avoids those placed before it. */
 export function drawScene(input: SceneInput, arrangement: Arrangement): Picture {
@@ -69,9 +82,8 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
     const route = board.routes.get(pairKey(from, to));
     return route && fromCardToCard(trackOf(route, from, 1), from, to, board);
   };
-  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   const tags = walls.drawLabels();
-  const flights = drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween);
+  const flights = drawFlights(input, wayOf, occupied);
   return {
     frame,
     scale,

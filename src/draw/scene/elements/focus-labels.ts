@@ -1,8 +1,8 @@
 import { type Box, boxAt, centreOf, distanceToBox, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
 import { besideTrack, cheapestPlace } from '../../label-place.ts';
-import { circle, labelled, rect, type Shape, text } from '../../shapes.ts';
-import { balanced, FONTS, type Font, textWidth } from '../../text.ts';
+import { circle, labelled, linesBelow, rect, type Shape, text } from '../../shapes.ts';
+import { balanced, FONTS, type Font, textWidth, widestOf } from '../../text.ts';
 import { distanceToTrack, passesThrough, type Track } from '../../track.ts';
 import { isClear, type Occupied } from './labels.ts';
 
@@ -153,7 +153,7 @@ function sizeOf(label: Label, lines: readonly string[]): Size {
   const { step, isFilled, fontSize } = label;
   if (lines.length === 0) return { width: 2 * EM.radius * fontSize, height: 2 * EM.radius * fontSize };
   const padding = 2 * (isFilled ? EM.filled : EM.plain);
-  const words = Math.max(...lines.map((line) => textWidth(line, fontOf(label))));
+  const words = widestOf(lines, fontOf(label));
   return {
     width: words + (padding + (step === undefined ? 0 : EM.number)) * fontSize,
     height: (lines.length * EM.line + padding) * fontSize,
@@ -167,13 +167,12 @@ export function drawLabel(label: Label, { box, lines }: LabelPlace): readonly Sh
   const left = box.x + (lines.length === 0 ? 0 : isFilled ? EM.filled : EM.plain) * fontSize;
   const badge = { x: left + EM.radius * fontSize, y: centreOf(box).y };
   const x = left + (step === undefined ? 0 : EM.number * fontSize);
+  const pitch = EM.line * fontSize;
   return labelled(label.words, [
     rect(box, fontSize / 2, { fill: ground }),
     ...(step === undefined
       ? []
       : [circle(badge, EM.radius * fontSize, { fill: ink }), text(String(step), badge, font, ground, 'middle')]),
-    ...lines.map((line, index) =>
-      text(line, { x, y: badge.y + (index - (lines.length - 1) / 2) * EM.line * fontSize }, font, ink),
-    ),
+    ...linesBelow(lines, { x, y: badge.y - (lines.length * pitch) / 2 }, pitch, font, ink),
   ]);
 }

@@ -4,7 +4,7 @@ import { boundsOf, boxAt, centreOf, distance } from '../../../core/base/geometry
 import type { Circle } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Hue, Hues } from '../../colors.ts';
-import { circle as disc, line, path, rect, rounded, type Shape, text } from '../../shapes.ts';
+import { circle as disc, line, linesBelow, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
 import { isCircle } from '../form-name.ts';
 import type { CardContent, Content } from '../input/content.ts';
@@ -76,9 +76,7 @@ export function drawRule({ layout, named }: Content, { circle: ring }: Board, oc
   const turn = Array.from({ length: 21 }, (_, index) => pointOnCircle(small, index * 0.035 - 0.3));
   return [
     ...drawArrow(turn, 'muted', { strokeWidth: 2 }),
-    ...lines.map((words, index) =>
-      text(words, { x, y: small.y + RULE.radius + (index + 0.5) * RULE.line }, FONTS.label, 'muted', 'middle'),
-    ),
+    ...linesBelow(lines, { x, y: small.y + RULE.radius }, RULE.line, FONTS.label, 'muted', 'middle'),
   ];
 }
 

@@ -1,10 +1,8 @@
 /** One row of a card: its label, and a value, cells, a count (dots) or a level (a progress bar). */
 
-import * as strings from '#strings/scene.ts';
-import { unreachable } from '../../../core/base/assert.ts';
-import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
+import { type Box, centreOf, type Point } from '../../../core/base/geometry.ts';
 import type { Hue } from '../../colors.ts';
-import { circle, path, rect, type Shape, text } from '../../shapes.ts';
+import { path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted } from '../../text.ts';
 import { NOTHING, type RowContent } from '../input/content.ts';
 import { type CardSize, PADDING, type RowPlace } from '../layout/card-size.ts';
@@ -16,14 +14,13 @@ import {
   labelWidth,
   oldText,
   oldWidth,
-  PIP,
-  pipsOf,
   ROW_HEIGHT,
   SMALL_LINE,
 } from '../layout/row-size.ts';
 import { drawArrow } from './arrow.ts';
 import type { CellRange } from './cell-layout.ts';
 import { drawCells } from './cells.ts';
+import { drawGauge } from './gauge.ts';
 
 export interface RowDrawing {
   readonly row: RowContent;
@@ -100,25 +97,8 @@ function drawContent({ row, before, size, hue, cellRange }: RowDrawing, box: Box
         pitch: size.grid?.cell,
         range: size.grid && cellRange,
       });
-    case 'count': {
-      const pips = Array.from({ length: pipsOf(row) }, (_, index) =>
-        circle({ x: at.x + PIP.radius + index * PIP.pitch, y: at.y }, PIP.radius - 0.5, {
-          fill: index < row.count ? (row.count >= row.of ? 'role-leading' : hue) : 'surface',
-          stroke: row.count >= row.of ? 'role-leading' : hue,
-        }),
-      );
-      return [
-        ...pips,
-        text(strings.countOf(row.count, row.of), { ...at, x: at.x + width }, FONTS.strong, 'ink', 'end'),
-      ];
-    }
-    case 'level': {
-      const bar = { x: at.x, y: at.y - 5, width, height: 10 };
-      const filled = rect({ ...bar, width: width * clamp(row.share, 0, 1) }, 3, { fill: hue });
-      return [rect(bar, 3, { fill: 'surface', stroke: hue, strokeWidth: 1 }), filled];
-    }
     default:
-      return unreachable(row);
+      return drawGauge(row, { ...box, x: at.x, width }, hue);
   }
 }
 

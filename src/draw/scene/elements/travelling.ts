@@ -8,6 +8,7 @@ import { circle, line, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import { inSteps, progressAt } from '../input/flights.ts';
 import type { Message } from '../input/messages.ts';
+import { otherMessages, type SceneInput } from '../input/scene-input.ts';
 import { drawArrow, drawPill, headRoom, pillSize } from './arrow.ts';
 import { isClear, type Occupied } from './labels.ts';
 
@@ -24,11 +25,9 @@ export interface Trajectory {
 }
 
 export interface DrawnFlight extends Trajectory {
-  /** The full path from card to card. */
+  /** The line on which it can be pressed. */
   readonly way: Track;
-  /** The length of `way` before `track` starts. */
-  readonly lead: number;
-  /** The full path as a faint line. `arrowAt` draws the part already travelled. */
+  /** The track as a faint line. `arrowAt` draws the part already travelled. */
   readonly arrow: readonly Shape[];
   /** Centred on the origin; translate them by `positionOf`. */
   readonly shapes: readonly Shape[];
@@ -68,13 +67,13 @@ export function positionOf({ message, track, stretch }: Trajectory, at: TrueTime
 
 /** The arrow from the sender to just ahead of the pill. Only the shapes' path data changes over time. */
 export function arrowAt(flight: DrawnFlight, at: TrueTime, reducedMotion = false): readonly Shape[] {
-  const { message, way, lead, track, stretch, pill = DOT } = flight;
-  if (flight.isFaint || way.length === 0) return [];
-  let reached = lead + track.length * within(stretch, inSteps(progressAt(message, at), reducedMotion));
+  const { message, track, stretch, pill = DOT } = flight;
+  if (flight.isFaint || track.length === 0) return [];
+  let reached = track.length * within(stretch, inSteps(progressAt(message, at), reducedMotion));
   // On a diagonal path the arrowhead needs more space to clear the pill.
-  const body = boxAt(pointOn(way, reached / way.length), { ...pill, height: pill.height + 10 });
-  while (reached < way.length && distanceToBox(pointOn(way, reached / way.length), body) === 0) reached += 1;
-  return drawArrow(upTo(way, (reached + headRoom(ARROW_WIDTH)) / way.length), 'epoch-0', {
+  const body = boxAt(pointOn(track, reached / track.length), { ...pill, height: pill.height + 10 });
+  while (reached < track.length && distanceToBox(pointOn(track, reached / track.length), body) === 0) reached += 1;
+  return drawArrow(upTo(track, (reached + headRoom(ARROW_WIDTH)) / track.length), 'epoch-0', {
     strokeWidth: ARROW_WIDTH,
     dash: message.isReply ? '6 5' : undefined,
   });
@@ -84,15 +83,18 @@ function within([from, to]: Stretch, share: number): number {
   return from + (to - from) * share;
 }
 
-/** Draws messages as faint dots, and waiting ones as labelled pills. `wayOf` returns a path from edge to edge. */
+/**
+ * Draws the messages outside the focus as faint dots. Waiting ones are labelled pills, and so are all while the run is
+ * paused between two moments. `wayOf` returns a path from edge to edge.
+ */
 export function drawFlights(
-  messages: readonly Message[],
+  input: SceneInput,
   wayOf: (message: Message) => readonly Point[] | undefined,
   occupied: Occupied,
-  allHaveWords = false,
 ): readonly DrawnFlight[] {
+  const allHaveWords = input.upcoming === undefined && input.moment?.at !== input.world.at;
   const tracks = new Map<Message, Track>();
-  for (const message of messages.toSorted((a, b) => a.send - b.send)) {
+  for (const message of otherMessages(input).toSorted((a, b) => a.send - b.send)) {
     const points = wayOf(message);
     if (points === undefined) continue;
     const { blockedAt } = message;
@@ -244,16 +246,15 @@ function drawFlight(trajectory: Trajectory, occupied: Occupied): DrawnFlight {
   const hue = waitsAt === 'link' ? trajectory.message.hue : 'epoch-0';
   if (trajectory.isFaint) {
     const shapes = [circle(ORIGIN, ROUTINE_DOT.radius, ROUTINE_DOT.paint)];
-    return { ...trajectory, way: trajectory.track, lead: 0, arrow: [], shapes };
+    return { ...trajectory, way: trajectory.track, arrow: [], shapes };
   }
-  const way = trajectory.track;
-  occupied.arrows.push(way.points);
+  const { points } = trajectory.track;
+  occupied.arrows.push(points);
   if (trajectory.pill !== undefined) occupied.swept.push(...sweptBy(trajectory));
   return {
     ...trajectory,
-    way,
-    lead: 0,
-    arrow: [line(way.points, { stroke: hue, strokeWidth: 1.2, opacity: 0.3 })],
+    way: trajectory.track,
+    arrow: [line(points, { stroke: hue, strokeWidth: 1.2, opacity: 0.3 })],
     shapes:
       trajectory.pill === undefined
         ? [circle(ORIGIN, 5.5, { fill: isReply ? 'surface' : hue, stroke: hue, strokeWidth: 2 })]

@@ -1,5 +1,6 @@
 /** A `SceneInput` holds all the data from a run that is needed to draw its scene at one time. */
 
+import { memoize } from '../../../core/base/memoize.ts';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
@@ -44,14 +45,11 @@ export interface SceneInput {
   readonly isInteractive?: boolean;
 }
 
-interface Before {
-  readonly at: TrueTime;
-  readonly figure: string | undefined;
-  readonly content: Content;
-}
-
 /** Cached, because going back in time needs a replay, and consecutive inputs often share their `before`. */
-const lastBefore = new WeakMap<Simulation['scenario'], Before>();
+const contentAt = memoize(
+  (run: Simulation, at: TrueTime, figure: string | undefined) => contentOf(run, passingWorld(run, at), figure),
+  ({ scenario }, at, figure) => [scenario, at, figure],
+);
 
 /** `figure` selects one of the protocol's additional scenes. `moment` is the one whose sentence is shown. */
 export function sceneInputOf(
@@ -62,11 +60,7 @@ export function sceneInputOf(
 ): SceneInput {
   const isOutcome = moment !== undefined && moment.event === undefined;
   const at = isOutcome ? undefined : beforeLastChange(simulation, world);
-  let before = lastBefore.get(simulation.scenario);
-  if (at !== undefined && (before?.at !== at || before.figure !== figure)) {
-    before = { at, figure, content: contentOf(simulation, passingWorld(simulation, at), figure) };
-    lastBefore.set(simulation.scenario, before);
-  }
+
   const content = contentOf(simulation, world, figure);
   const focus = focusArrows(simulation, content.named, moment, world);
   // Among phases, as on the timeline, each arrow stands at its own time.
@@ -75,7 +69,7 @@ export function sceneInputOf(
     run: simulation,
     world,
     content,
-    before: at === undefined ? undefined : before?.content,
+    before: at === undefined ? undefined : contentAt(simulation, at, figure),
     moment,
     about: aboutOf(simulation, moment),
     figure,

@@ -1,7 +1,7 @@
 /** The logs form: rows of large cells under one ruler, with each message in the column of its entry. */
 
 import * as strings from '#strings/scene.ts';
-import { type Box, boundsOf, boxAt, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
 import { memoize } from '../../../core/base/memoize.ts';
 import { own } from '../../../core/base/own.ts';
 import { soft } from '../../colors.ts';
@@ -9,7 +9,7 @@ import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { drawDashKey, keySize } from '../elements/dash-key.ts';
-import { type Emphasis, emphasisOf, outlineOf, withEmphasis } from '../elements/emphasis.ts';
+import { type Emphasis, emphasisOf } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { isSlide, presenceOf } from '../elements/presence.ts';
@@ -17,14 +17,14 @@ import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls, type WallBoard } from '../elements/walls.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
 import type { Message } from '../input/messages.ts';
-import { hasLinkFaults, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { hasLinkFaults, type SceneInput } from '../input/scene-input.ts';
 import type { SpaceNeeds } from '../needs/space-needs.ts';
 import { layoutNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { drawCell, drawPosition, logOf } from './cell.ts';
 import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, positionNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
-import { bodyLines, headLines, stacked } from './lines.ts';
+import { bodyLines, drawLinesCard, headLines, RADIUS, stacked } from './lines.ts';
 import { drawLinks } from './links.ts';
 import { CELL_GAP, measureLogs } from './measure.ts';
 import { refitLogs } from './refit.ts';
@@ -47,8 +47,6 @@ export const LOGS: Form = {
     };
   },
 };
-
-const RADIUS = 10;
 
 function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Picture {
   const { content } = input;
@@ -83,15 +81,14 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
   labels.push(...walls.drawLabels(), ...drawDashKey(input, focus, occupied, keySize(scale)));
   const wayOf = (message: Message) =>
     routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
-  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== input.world.at;
-  const flights = drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween);
+  const flights = drawFlights(input, wayOf, occupied);
   const cards = content.cards.flatMap((card, lane) => {
     const box = boxes.get(card.id);
     if (box === undefined) return [];
     const presence = presenceOf(card, input, needs);
     const emphasis = emphasisOf(card, input, presence);
     const drawn = drawProcess(input.hidesNotes ? { ...card, note: '' } : card, box, input, layout, start, emphasis);
-    return [{ ...drawn, shapes: [...withEmphasis(drawn.shapes, emphasis), ...(spans[lane]?.inRow ?? [])], presence }];
+    return [{ ...drawn, shapes: [...drawn.shapes, ...(spans[lane]?.inRow ?? [])], presence }];
   });
   return {
     ...emptyPicture(frame),
@@ -169,45 +166,34 @@ function drawProcess(
   start: number,
   emphasis: Emphasis,
 ): DrawnCard {
-  const { id, fault, hue } = content;
+  const { id, fault, hue, color } = content;
   const { headWidth, tailWidth } = layout;
   const before = input.before?.cards.find((card) => card.id === id);
-  const isLog = layout.logs.includes(id);
-  const lines = isLog
-    ? [
-        ...stacked(headLines(content), { ...box, width: headWidth }),
-        ...stacked(bodyLines(content, 1, before, layout.hasWideTails), {
-          ...box,
-          x: box.x + box.width - tailWidth + 4,
-          width: tailWidth - 8,
-        }),
-      ]
-    : stacked([...headLines(content), ...bodyLines(content, 0, before)], padded(box, -4));
-  const isAlarm = fault !== undefined || hue === 'fault';
-  const shapes = [
-    rect(box, RADIUS, { fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface' }),
-    rect(box, RADIUS, {
-      ...outlineOf(isAlarm ? 'fault' : 'epoch-0', emphasis),
-      dash: fault === 'crashed' ? '7 5' : undefined,
-    }),
-    ...(isLog && content.color && !isAlarm
+  if (!layout.logs.includes(id)) {
+    const lines = stacked([...headLines(content), ...bodyLines(content, 0, before)], padded(box, -4));
+    return drawLinesCard(content, box, lines, emphasis);
+  }
+  const head = { ...box, width: headWidth };
+  const tail = { ...box, x: box.x + box.width - tailWidth + 4, width: tailWidth - 8 };
+  const lines = [
+    ...stacked(headLines(content), head),
+    ...stacked(bodyLines(content, 1, before, layout.hasWideTails), tail),
+  ];
+  const tint =
+    color && fault === undefined && hue !== 'fault'
       ? [
-          rect(padded({ ...box, width: headWidth }, -3), RADIUS - 3, {
-            fill: soft(content.color),
-            ...(hue === 'role-leading' && { stroke: content.color, strokeWidth: 2.5 }),
+          rect(padded(head, -3), RADIUS - 3, {
+            fill: soft(color),
+            ...(hue === 'role-leading' && { stroke: color, strokeWidth: 2.5 }),
           }),
         ]
-      : []),
-    ...lines.flatMap((line) => line.draw(line.box)),
-    ...(isLog ? drawCells(content, box, input, layout, start) : []),
-  ];
+      : [];
+  const card = drawLinesCard(content, box, lines, emphasis, [
+    ...tint,
+    ...drawCells(content, box, input, layout, start),
+  ]);
   const cells = { ...padded(box, -3), x: box.x + headWidth, width: box.width - headWidth - tailWidth };
-  const rows = content.rows.map((_, row) => ({
-    row,
-    box: isLog && row === 0 ? cells : boundsOf(lines.filter((line) => line.row === row).map((line) => line.box)),
-  }));
-  const isShown = ({ row }: { readonly row: number }) => (isLog && row === 0) || lines.some((line) => line.row === row);
-  return { content, box, radius: RADIUS, shapes, timer: undefined, rows: rows.filter(isShown) };
+  return content.rows.length === 0 ? card : { ...card, rows: [{ row: 0, box: cells }, ...card.rows] };
 }
 
 function drawCells(

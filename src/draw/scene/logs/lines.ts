@@ -2,10 +2,12 @@
 
 import { group } from 'd3';
 import * as strings from '#strings/scene.ts';
-import { type Box, centreOf } from '../../../core/base/geometry.ts';
+import { type Box, boundsOf, centreOf } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
-import { type Shape, text } from '../../shapes.ts';
+import { rect, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { type Emphasis, outlineOf, withEmphasis } from '../elements/emphasis.ts';
 import { type CardContent, FAULT_WORDS, hasChanged, type RowContent } from '../input/content.ts';
 import { drawCell, narrowestCell } from './cell.ts';
 
@@ -18,6 +20,7 @@ export interface Line {
   draw(box: Box): readonly Shape[];
 }
 
+export const RADIUS = 10;
 const HEIGHT = { text: 17, cells: 27 };
 /** Wider text wraps, and a wider row of cells shows only its end. */
 const USUAL_WIDTH = 104;
@@ -68,6 +71,31 @@ export function stacked(all: readonly Line[], box: Box): readonly (Line & { read
     ...line,
     box: { ...box, y: top + heightOf(lines.slice(0, index)), height: line.height },
   }));
+}
+
+/** A card of stacked lines. `ground` lies between its outline and them. */
+export function drawLinesCard(
+  content: CardContent,
+  box: Box,
+  lines: ReturnType<typeof stacked>,
+  emphasis: Emphasis,
+  ground: readonly Shape[] = [],
+): DrawnCard {
+  const { fault, hue } = content;
+  const shapes = [
+    rect(box, RADIUS, { fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface' }),
+    rect(box, RADIUS, {
+      ...outlineOf(fault !== undefined || hue === 'fault' ? 'fault' : 'epoch-0', emphasis),
+      dash: fault === 'crashed' ? '7 5' : undefined,
+    }),
+    ...ground,
+    ...lines.flatMap((line) => line.draw(line.box)),
+  ];
+  const rows = [...new Set(lines.flatMap(({ row }) => row ?? []))].map((row) => ({
+    row,
+    box: boundsOf(lines.filter((line) => line.row === row).map((line) => line.box)),
+  }));
+  return { content, box, radius: RADIUS, shapes: withEmphasis(shapes, emphasis), timer: undefined, rows };
 }
 
 function wrappedLines(words: string, font: Font, color: Color, usual = USUAL_WIDTH): readonly Line[] {

@@ -7,7 +7,7 @@ import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Layout, Scene } from '../../../core/scene/scene.ts';
 import { lettersOf } from '../../../core/sim/display-name.ts';
-import { FONTS, textWidth } from '../../text.ts';
+import { FONTS, textWidth, widestOf } from '../../text.ts';
 import { type CardContent, type Content, FAULT_WORDS, NOTHING, type RowContent } from '../input/content.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
 import { cellWidth, contentWidth, labelWidth, MAX_CELLS_SHOWN, oldWidth } from '../layout/row-size.ts';
@@ -182,7 +182,7 @@ function needsOfRow(row: RowContent, before: RowContent | undefined): RowNeeds {
   const cells = row.kind === 'cells' ? row.cells.slice(-MAX_CELLS_SHOWN) : [];
   const hasNamesBelow = row.kind === 'cells' && (row.positions.length > 0 || row.span !== undefined);
   const names = row.kind === 'cells' ? [row.span?.label ?? '', ...row.positions.map(([name]) => name)] : [];
-  const nameBelow = Math.max(0, ...names.map((name) => textWidth(name, FONTS.strong)));
+  const nameBelow = widestOf(names, FONTS.strong);
   const cell = Math.max(0, ...cells.map(cellWidth));
   const old = before === undefined ? 0 : oldWidth(before, row);
   const withOld = old === 0 || old > WIDEST_OLD ? 0 : label + old + content;

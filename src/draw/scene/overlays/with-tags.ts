@@ -12,8 +12,8 @@ import {
   type Size,
 } from '../../../core/base/geometry.ts';
 import { soft } from '../../colors.ts';
-import { labelled, rect, type Shape, text } from '../../shapes.ts';
-import { balanced, FONTS, type Font, textFloor, textWidth } from '../../text.ts';
+import { labelled, linesBelow, rect, type Shape } from '../../shapes.ts';
+import { balanced, FONTS, type Font, textFloor, widestOf } from '../../text.ts';
 import { passesThrough } from '../../track.ts';
 import { withEmphasis } from '../elements/emphasis.ts';
 import { isClear, isFree, type Occupied, placesOn } from '../elements/labels.ts';
@@ -85,7 +85,7 @@ function drawTag(tag: Tag, card: Box | undefined, fonts: readonly Font[], occupi
   ];
   for (const [{ words, bars = 0, place }, [font, width]] of cross(attempts, cross(fonts, WIDTHS))) {
     const lines = balanced(words, font, (place === own ? width : 2 * width) * font.size);
-    const longest = Math.max(...lines.map((line) => textWidth(line, font)));
+    const longest = widestOf(lines, font);
     const box = place({ width: longest + ((bars + 2.8) * font.size) / 3, height: LINE * font.size * lines.length });
     if (box === undefined) continue;
     occupied.labels.push(box);
@@ -105,10 +105,13 @@ function shapesOfTag(
   const shapes = [
     rect(box, 4, { fill: isStrong ? hue : soft(hue), stroke: hue, strokeWidth: 1 }),
     ...range(bars).map((index) => rect({ ...bar, x: box.x + (index + 1) * pitch }, 0, { fill: hue })),
-    ...lines.map((line, index) => {
-      const at = { x: box.x + (bars + 1.4) * pitch, y: box.y + (index + 0.5) * LINE * font.size };
-      return text(line, at, font, isStrong ? 'surface' : 'ink');
-    }),
+    ...linesBelow(
+      lines,
+      { x: box.x + (bars + 1.4) * pitch, y: box.y },
+      LINE * font.size,
+      font,
+      isStrong ? 'surface' : 'ink',
+    ),
   ];
   return withEmphasis(shapes, emphasis);
 }

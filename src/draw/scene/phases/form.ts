@@ -7,7 +7,7 @@ import { isSame } from '../../../core/base/is-same.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { circle } from '../../shapes.ts';
 import { textFloor } from '../../text.ts';
-import { CARDS } from '../elements/cards.ts';
+import { orCards } from '../elements/cards.ts';
 import { drawDashKey } from '../elements/dash-key.ts';
 import { type DrawnFocus, drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
@@ -33,14 +33,12 @@ export const PHASES: Form = {
   readsAhead: WINDOW,
   arrange(needs, size, places) {
     const names = Math.max(...[layoutNeeds(needs), needs].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
-    let drawCards: ReturnType<Form['arrange']> | undefined;
-    return (input) => {
-      const { phases = {} } = input.content.scene;
-      if (!input.world.isHeld) return drawPhases(storyOf(input, phases), size, names, places);
-      // Playing by hand needs each waiting message with its words, and buttons. Only cards have room for those.
-      drawCards ??= CARDS.arrange(needs, size, places);
-      return drawCards(input);
-    };
+    return orCards(
+      (input) => drawPhases(storyOf(input, input.content.scene.phases ?? {}), size, names, places),
+      needs,
+      size,
+      places,
+    );
   },
 };
 

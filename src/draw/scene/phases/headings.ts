@@ -1,4 +1,5 @@
 /** The bands and their headings. */
+
 import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
 import { type Box, boundsOf, centreOf } from '../../../core/base/geometry.ts';
@@ -6,6 +7,7 @@ import { own } from '../../../core/base/own.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { circle, line, rect, type Shape, text } from '../../shapes.ts';
 import { balanced, fitted, textWidth } from '../../text.ts';
+import { horizontal } from '../../track.ts';
 import { drawArrow } from '../elements/arrow.ts';
 import type { Band } from './bands.ts';
 import { bold, type Column, type Grid, plain } from './layout.ts';
@@ -26,14 +28,7 @@ export function drawHeadings(story: Story, grid: Grid): readonly Shape[] {
   const time = text(strings.time, { x: 4, y }, plain(em), 'muted');
   return [
     time,
-    ...drawArrow(
-      [
-        { x: time.box.width + 10, y },
-        { x: left - 6, y },
-      ],
-      'muted',
-      { strokeWidth: 1 },
-    ),
+    ...drawArrow(horizontal(y, time.box.width + 10, left - 6), 'muted', { strokeWidth: 1 }),
     ...drawParts(story, grid),
     ...columns.filter((column, place) => hasGap(column, columns[place - 1], grid)).map(drawGap),
     ...columns.flatMap((column) => [

@@ -10,6 +10,7 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { withNames } from '../../../story/names.ts';
 import { circle, line, type Shape, text } from '../../shapes.ts';
 import { fitted } from '../../text.ts';
+import { horizontal, vertical } from '../../track.ts';
 import { drawCross } from '../elements/arrow.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { emphasisOf, withEmphasis } from '../elements/emphasis.ts';
@@ -110,13 +111,7 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
   const ground = [{ x: grid.left }, ...changes].map(({ x }, index) => {
     const next = changes[index];
     const isDown = next ? next.kind === 'restart' || next.kind === 'resume' : world.processes[lane]?.status !== 'up';
-    return line(
-      [
-        { x, y },
-        { x: next?.x ?? grid.size.width - 4, y },
-      ],
-      isDown ? down : up,
-    );
+    return line(horizontal(y, x, next?.x ?? grid.size.width - 4), isDown ? down : up);
   });
   const symbols = changes
     .filter(({ x }) => x >= grid.left)
@@ -160,17 +155,7 @@ export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): re
     const words = free ? strings.exceptFor(strings.partition, withNames(content.named, free)) : strings.partition;
     return (from < to ? lanesBelowWalls(fault, story.lanes) : [])
       .map((id) => grid.yOf(id) - grid.pitch / 2)
-      .map((y, index) =>
-        drawBarrier(
-          [
-            { x: from, y },
-            { x: to, y },
-          ],
-          index === 0 ? words : '',
-          grid,
-          occupied,
-        ),
-      );
+      .map((y, index) => drawBarrier(horizontal(y, from, to), index === 0 ? words : '', grid, occupied));
   });
 }
 
@@ -189,10 +174,7 @@ export function drawCuts(story: Story, grid: Grid, occupied: Occupied): readonly
     const { from, to } = fault;
     if (!story.lanes.includes(from) || !story.lanes.includes(to)) return [];
     const x = xBefore(story, grid, run.trace.countAt(moment.at - 1)) + (moment.at === 0 ? 2.5 * grid.em : 0);
-    const ends = [
-      { x, y: grid.yOf(from) },
-      { x, y: grid.yOf(to) },
-    ] as const;
+    const ends = vertical(x, grid.yOf(from), grid.yOf(to));
     if (!isHealed) return drawBarrier(ends, strings.cut, grid, occupied);
     const places = around(between(...ends, 0.5), strings.worksAgain, grid);
     return {

@@ -1,5 +1,6 @@
 /** Computes the content of the phases form at one time, before layout. */
 
+import { memoize } from '../../../core/base/memoize.ts';
 import { abridged, oneLine } from '../../../core/base/words.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
@@ -52,7 +53,12 @@ const STRETCH = 800;
 export const WINDOW = 2 * STRETCH;
 const LONGEST_WORDS = 40;
 
-const cache = new WeakMap<Trace, { readonly key: string; readonly bands: readonly Band[] }>();
+/** The bands of the window that begins at `first`. The reader is new for each picture, so its `bands` stand for it. */
+const bandsFrom = memoize(
+  (trace: Trace, first: EventId, reader: PhaseReader, lanes: readonly ProcessId[], _: Phases) =>
+    readBands(trace.prefix(Math.min(trace.length, first + WINDOW)), first, reader, lanes),
+  (trace, first, _, lanes, { bands }) => [trace, first, JSON.stringify([lanes, bands])],
+);
 
 export function storyOf(input: SceneInput, phases: Phases): Story {
   const { run, world, content, moment, focus, only } = input;
@@ -61,11 +67,8 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
   const lanes = [...all].filter((id) => only?.includes(id) !== false);
   const reader = readerOf(phases, run);
   const first = Math.max(0, Math.floor(world.events / STRETCH) - 1) * STRETCH;
-  const key = JSON.stringify([first, lanes, phases.bands]);
-  const known = cache.get(trace);
   const end = Math.min(trace.length, first + WINDOW);
-  const read = known?.key === key ? known.bands : readBands(trace.prefix(end), first, reader, lanes);
-  cache.set(trace, { key, bands: read });
+  const read = bandsFrom(trace, first, reader, lanes, phases);
   const essentials = showsEssentials(input) ? essentialBands(input, first, reader, lanes) : [];
   const isBrief = essentials.length > 0;
   const whole = withoutHiddenBands(isBrief ? essentials : read, input, (kept) =>

@@ -8,7 +8,7 @@ import { FONTS, textWidth } from '../../text.ts';
 import { trackOf } from '../../track.ts';
 import { drawArrow } from '../elements/arrow.ts';
 import { type DrawnCard, drawCard } from '../elements/card.ts';
-import { CARDS } from '../elements/cards.ts';
+import { orCards } from '../elements/cards.ts';
 import { type Emphasis, emphasisOf, outlineOf } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { drawHashRing, drawRule } from '../elements/hash-ring.ts';
@@ -20,7 +20,7 @@ import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls } from '../elements/walls.ts';
 import { isCircle, tablesOf } from '../form-name.ts';
 import { type CardContent, FAULT_WORDS } from '../input/content.ts';
-import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { areEndsShown, type SceneInput } from '../input/scene-input.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { chord } from '../layout/circle.ts';
 import type { Form, Picture } from '../picture.ts';
@@ -37,13 +37,7 @@ export const ROUTING: Form = {
   },
   arrange(needs, size, places) {
     const board = isCircle(needs.layout) ? layOutRouting(needs, needs.layout, size) : undefined;
-    let drawCards: ((input: SceneInput) => Picture) | undefined;
-    return (input) => {
-      // Moves by hand are made on cards.
-      if (board !== undefined && !input.world.isHeld) return drawRouting(input, board);
-      drawCards ??= CARDS.arrange(needs, size, places);
-      return drawCards(input);
-    };
+    return orCards(board && ((input) => drawRouting(input, board)), needs, size, places);
   },
 };
 
@@ -88,7 +82,6 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
     .filter(isDrawn)
     .map((link) => (link.fault === '' ? { ...link, shapes: [] } : link));
   const rule = drawRule(content, board, occupied);
-  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     frame: board.frame,
     scale: board.scale,
@@ -101,7 +94,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
     dots: new Map(),
     labels: [...roles, ...ring.labels, ...pointers.labels, ...walls.drawLabels(), ...rule],
     focus,
-    flights: drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween),
+    flights: drawFlights(input, wayOf, occupied),
   };
 }
 

@@ -1,4 +1,5 @@
 /** Draws a tree's blocks, the arrows to their parents, and the names at the tips. */
+
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, centreOf, overlaps, type Point, padded } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
@@ -6,8 +7,8 @@ import { oneLine } from '../../../core/base/words.ts';
 import type { Tree, TreeBlock } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Color, type Hues, soft } from '../../colors.ts';
-import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
-import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
+import { centredLines, line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
+import { balanced, FONTS, type Font, firstLines, fitted, widestOf } from '../../text.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import { byImportance, chainOf, firstDistinct, type TreeNode } from './grid.ts';
 import { COLUMN_GAP, type Grid, NOTE_WIDTH, ROW_GAP, TAG_HEIGHT } from './layout.ts';
@@ -133,7 +134,7 @@ function triangle(corners: readonly Point[], fill: Color): Shape {
 function drawTag(names: readonly string[], block: Box, side: number): readonly Shape[] {
   if (names.length === 0) return [];
   const lines = tagLines(names, block.width + COLUMN_GAP - 12);
-  const width = Math.max(...lines.map((one) => textWidth(one, FONTS.strong))) + 10;
+  const width = widestOf(lines, FONTS.strong) + 10;
   const height = lines.length * LINE + 4;
   const { x, y } = centreOf(block);
   const edge = y + side * (block.height / 2 + 1);
@@ -179,14 +180,9 @@ function drawHidden(nodes: readonly TreeNode[], { area }: Grid): readonly Shape[
 }
 
 function linesOf(words: string, font: Font, width: number, most: number): readonly string[] {
-  const lines = balanced(words, font, width);
-  return lines.length <= most
-    ? lines
-    : [...lines.slice(0, most - 1), fitted(lines.slice(most - 1).join(' '), font, width)];
+  return firstLines(balanced(words, font, width), most, font, width);
 }
 
-function drawLines(lines: readonly string[], { x, y }: Point, font: Font, color: Color): readonly TextShape[] {
-  return lines.map((one, index) =>
-    text(one, { x, y: y + (index - (lines.length - 1) / 2) * LINE }, font, color, 'middle'),
-  );
+function drawLines(lines: readonly string[], centre: Point, font: Font, color: Color): readonly TextShape[] {
+  return centredLines(lines, centre, LINE, font, color);
 }

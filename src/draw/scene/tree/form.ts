@@ -4,12 +4,12 @@ import { type Box, boundsOf, centreOf, padded } from '../../../core/base/geometr
 import { own } from '../../../core/base/own.ts';
 import type { Tree } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
-import { line, rect } from '../../shapes.ts';
+import { line } from '../../shapes.ts';
 import { trackOf } from '../../track.ts';
 import type { DrawnCard } from '../elements/card.ts';
-import { CARDS } from '../elements/cards.ts';
+import { orCards } from '../elements/cards.ts';
 import { drawDashKey } from '../elements/dash-key.ts';
-import { emphasisOf, outlineOf, withEmphasis } from '../elements/emphasis.ts';
+import { emphasisOf } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { alongRoutes, type Ends } from '../elements/lanes.ts';
@@ -17,8 +17,8 @@ import { drawLinks, HEALTHY_LINK, underArrows, withFaultyLinks } from '../elemen
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls } from '../elements/walls.ts';
 import type { CardContent } from '../input/content.ts';
-import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
-import { bodyLines, headLines, heightOf, stacked, widthOf } from '../logs/lines.ts';
+import { areEndsShown, type SceneInput } from '../input/scene-input.ts';
+import { bodyLines, drawLinesCard, headLines, heightOf, RADIUS, stacked, widthOf } from '../logs/lines.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { drawTree } from './blocks.ts';
@@ -27,7 +27,6 @@ import { layOutTree, type TreeBoard, type TreeMeasures } from './layout.ts';
 
 const NO_TREE: Tree = { blocks: [] };
 const BLOCK_HEIGHT = { plain: 46, withText: 58 };
-const RADIUS = 10;
 
 export const TREE: Form = {
   measure({ scene: { tree = NO_TREE }, cards }): TreeMeasures {
@@ -42,18 +41,12 @@ export const TREE: Form = {
   },
   arrange(needs, size, places) {
     const board = layOutTree(needs, size, places);
-    let drawCards: ((input: SceneInput) => Picture) | undefined;
-    return (input) => {
-      // Moves by hand are made on cards.
-      if (!input.world.isHeld) return drawPicture(input, board);
-      drawCards ??= CARDS.arrange(needs, size, places);
-      return drawCards(input);
-    };
+    return orCards((input) => drawPicture(input, board), needs, size, places);
   },
 };
 
 function drawPicture(input: SceneInput, board: TreeBoard): Picture {
-  const { world, content, only } = input;
+  const { content, only } = input;
   const { frame, scale, grid } = board;
   const { tree = NO_TREE } = content.scene;
   const nodes = nodesOf(tree);
@@ -84,7 +77,6 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
     const route = board.routes.get(pairKey(from, to));
     return route && trackOf(route, from, 1).points;
   };
-  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     ...emptyPicture(frame),
     scale,
@@ -98,32 +90,19 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
     cards,
     labels: [...drawTree(tree, nodes, input, grid), ...walls.drawLabels(), ...drawDashKey(input, focus, occupied)],
     focus,
-    flights: drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween),
+    flights: drawFlights(input, wayOf, occupied),
   };
 }
 
 function drawProcess(content: CardContent, box: Box, input: SceneInput): DrawnCard {
-  const { before, hidesNotes } = input;
-  const emphasis = emphasisOf(content, input);
-  const { id, fault, hue } = content;
-  const head = headLines(content);
-  const body = bodyLines(
-    hidesNotes ? { ...content, note: '' } : content,
-    0,
-    before?.cards.find((card) => card.id === id),
+  const before = input.before?.cards.find(({ id }) => id === content.id);
+  const body = bodyLines(input.hidesNotes ? { ...content, note: '' } : content, 0, before);
+  return drawLinesCard(
+    content,
+    box,
+    stacked([...headLines(content), ...body], padded(box, -1)),
+    emphasisOf(content, input),
   );
-  const lines = stacked([...head, ...body], padded(box, -1));
-  const outline = rect(box, RADIUS, {
-    fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface',
-    ...outlineOf(fault !== undefined || hue === 'fault' ? 'fault' : 'epoch-0', emphasis),
-    dash: fault === 'crashed' ? '7 5' : undefined,
-  });
-  const rows = [...new Set(lines.flatMap(({ row }) => row ?? []))].map((row) => ({
-    row,
-    box: boundsOf(lines.filter((one) => one.row === row).map((one) => one.box)),
-  }));
-  const shapes = withEmphasis([outline, ...lines.flatMap((one) => one.draw(one.box))], emphasis);
-  return { content, box, radius: RADIUS, shapes, timer: undefined, rows };
 }
 
 /** Adds the process's chain as a row that is not drawn, so that a screen reader reads it with the card. */

@@ -1,4 +1,5 @@
 /** Places each label near its element, clear of other labels and, if possible, of lines. */
+
 import {
   type Box,
   boxAt,
@@ -15,8 +16,8 @@ import {
 import type { Side } from '../../../core/scene/xy-chart.ts';
 import type { Hue } from '../../colors.ts';
 import { cheapestPlace } from '../../label-place.ts';
-import { line, rect, type Shape, text } from '../../shapes.ts';
-import { balanced, type Font, textWidth } from '../../text.ts';
+import { centredLines, line, rect, type Shape } from '../../shapes.ts';
+import { balanced, type Font, textWidth, widestOf } from '../../text.ts';
 
 export interface Label {
   readonly words: string;
@@ -78,7 +79,6 @@ export function placeLabels(labels: readonly Label[], obstacles: Obstacles, font
       const isCovering = coverCost(box, obstacles) > 0;
       texts.push(padded(box, 1));
       lines.push(...leader);
-      const { x, y } = centreOf(box);
       const shapes = [
         ...leader.map((points) => line(points, { stroke: hue, strokeWidth: 1 })),
         ...(isStrong
@@ -86,10 +86,7 @@ export function placeLabels(labels: readonly Label[], obstacles: Obstacles, font
           : isCovering
             ? [rect(box, 4, { fill: 'surface', opacity: 0.88 })]
             : []),
-        ...rows.map((row, index) => {
-          const middle = y + (index - (rows.length - 1) / 2) * LINE_HEIGHT * font.size;
-          return text(row, { x, y: middle }, font, isStrong ? 'surface' : hue, 'middle');
-        }),
+        ...centredLines(rows, centreOf(box), LINE_HEIGHT * font.size, font, isStrong ? 'surface' : hue),
       ];
       return [{ label, box, shapes }];
     });
@@ -118,7 +115,7 @@ function placesFor({ words, isStrong, anchors, side, gap }: Label, bounds: Box, 
   const wraps = [balanced(words, font, widest), ...(narrow.length > 1 && !narrow.join().includes('…') ? [narrow] : [])];
   const [wantedX, wantedY] = TOWARDS[side];
   return wraps.flatMap((rows, wrap) => {
-    const width = Math.max(...rows.map((row) => textWidth(row, font))) + 2 * padding;
+    const width = widestOf(rows, font) + 2 * padding;
     const height = rows.length * LINE_HEIGHT * font.size + padding;
     if (height > bounds.height) return [];
     // Labels at the ends of lines form a column.

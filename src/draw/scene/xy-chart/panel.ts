@@ -1,9 +1,11 @@
 /** One chart in its box: heading, axes, elements, labels and note. */
+
 import { type Box, overlaps } from '../../../core/base/geometry.ts';
 import type { Pair, XyChart } from '../../../core/scene/xy-chart.ts';
 import { type Hues, huesOf } from '../../colors.ts';
 import { line, type Shape, type TextShape, text } from '../../shapes.ts';
 import { balanced, type Font, fitted, textWidth } from '../../text.ts';
+import { vertical } from '../../track.ts';
 import { type Canvas, drawElement } from './elements.ts';
 import { type Label, placeLabels } from './labels.ts';
 import type { ChartMessage } from './message-targets.ts';
@@ -143,13 +145,7 @@ function drawAxes(
     if (x - half < free || x + half + 8 > title.box.x) continue;
     free = x + half + 6;
     shapes.push(
-      line(
-        [
-          { x, y: bottom },
-          { x, y: bottom + 4 },
-        ],
-        { stroke: 'muted' },
-      ),
+      line(vertical(x, bottom, bottom + 4), { stroke: 'muted' }),
       text(tick.text, { x, y }, font, 'muted', 'middle'),
     );
   }

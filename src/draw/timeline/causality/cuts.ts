@@ -5,8 +5,7 @@ import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { CutSpec } from '../../../core/sim/protocol/presentation.ts';
 import { type Cut, recordedCuts, wayAcross } from '../../../story/drawn/cuts.ts';
-import type { Color } from '../../colors.ts';
-import { type Shape, type TextShape, text } from '../../shapes.ts';
+import { path, type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { Rows } from '../axes/rows.ts';
 import { shown, type TimeScale, xOf } from '../axes/scale.ts';
@@ -23,20 +22,11 @@ export interface CutInput {
   readonly until: TrueTime;
 }
 
-export interface Stroke {
-  readonly kind: keyof typeof LOOKS;
-  readonly path: string;
-  readonly color: Color;
-  readonly width: number;
-  readonly opacity: number;
-  readonly dashes?: string;
-}
-
 /** `forward`: a message from the cut's past into its future. `backward`: one that makes the cut inconsistent. */
 const LOOKS = {
-  cut: { color: 'ink', width: 2, opacity: 0.8, dashes: '7 5' },
-  forward: { color: 'role-leading', width: 11, opacity: 0.2 },
-  backward: { color: 'fault', width: 11, opacity: 0.25 },
+  cut: { stroke: 'ink', strokeWidth: 2, opacity: 0.8, dash: '7 5' },
+  forward: { stroke: 'role-leading', strokeWidth: 11, opacity: 0.2 },
+  backward: { stroke: 'fault', strokeWidth: 11, opacity: 0.25 },
 } as const;
 
 export interface DrawnCuts {
@@ -47,19 +37,11 @@ export interface DrawnCuts {
 /** The past of a run's only cut is shaded and named. */
 export function drawCuts(input: CutInput): DrawnCuts {
   const { rows, trace, scale } = input;
-  const shapes = cutStrokes(input).map(
-    ({ path, color, width, opacity, dashes }): Shape => ({
-      kind: 'path',
-      path,
-      stroke: color,
-      strokeWidth: width,
-      opacity,
-      dash: dashes,
-    }),
-  );
-  const [cut, ...others] = recordedCuts(input.trace, input.spec, input.until);
+  const cuts = recordedCuts(trace, input.spec, input.until);
+  const shapes = [...crossings(input, cuts), ...cuts.map((one) => path(pathOf(input, one), LOOKS.cut))];
+  const [cut, ...others] = cuts;
   if (cut?.size !== rows.rows.length || others.length > 0) return { shapes, labels: [] };
-  const past: Shape = { kind: 'path', path: `${pathOf(input, cut)}H${-scale.width}V0z`, fill: 'accent', opacity: 0.07 };
+  const past = path(`${pathOf(input, cut)}H${-scale.width}V0z`, { fill: 'accent', opacity: 0.07 });
   const x = xOf(scale, trace.at(cut.get(cut.size - 1) ?? 0));
   const font = { ...FONTS.label, size: Math.min(rows.wordSize, 16) };
   const y = rows.height - rows.foot - font.size / 2;
@@ -71,13 +53,6 @@ export function drawCuts(input: CutInput): DrawnCuts {
     shapes: [past, ...shapes],
     labels: labels.filter(({ box }) => rows.isTall && box.x >= 0 && box.x + box.width <= scale.width),
   };
-}
-
-/** From back to front. */
-export function cutStrokes(input: CutInput): readonly Stroke[] {
-  const cuts = recordedCuts(input.trace, input.spec, input.until);
-  const lines = cuts.map((cut): Stroke => ({ kind: 'cut', path: pathOf(input, cut), ...LOOKS.cut }));
-  return [...crossings(input, cuts), ...lines];
 }
 
 /** Upright through each lane, and curved between neighbours. It has a gap at a lane without the step. */
@@ -107,16 +82,16 @@ function withinReach(x: number, width: number): number {
   return Math.round(Math.min(Math.max(x, -width), 2 * width));
 }
 
-function crossings(input: CutInput, cuts: readonly Cut[]): readonly Stroke[] {
+function crossings(input: CutInput, cuts: readonly Cut[]): readonly Shape[] {
   const { trace, spec, scale, reached, until } = input;
-  const strokes: Stroke[] = [];
+  const strokes: Shape[] = [];
   if (cuts.length === 0 || isDense(trace, shown(scale))) return strokes;
   eachFlight(trace, shown(scale), reached, (send, end, ending) => {
     if (ending !== 'arrived' || trace.at(end) > until || !spec.messages.includes(trace.word(send))) return;
     const ways = cuts.map((cut) => wayAcross(trace, cut, send, end));
     const kind = ways.includes('backward') ? 'backward' : ways.find((way) => way !== undefined);
     const ends = kind && arrowEnds(input, send, end, ending);
-    if (kind && ends) strokes.push({ kind, path: `M${ends.x1} ${ends.y1}L${ends.x2} ${ends.y2}`, ...LOOKS[kind] });
+    if (kind && ends) strokes.push(path(`M${ends.x1} ${ends.y1}L${ends.x2} ${ends.y2}`, LOOKS[kind]));
   });
   return strokes;
 }

@@ -6,8 +6,8 @@ import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Color } from '../../colors.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';
-import { circle, labelled, line, type Paint, rect, type Shape, text } from '../../shapes.ts';
-import { FONTS, type Font, fitted, textWidth } from '../../text.ts';
+import { centredLines, circle, labelled, line, type Paint, rect, type Shape } from '../../shapes.ts';
+import { FONTS, type Font, fitted, textWidth, widestOf } from '../../text.ts';
 import { passesThrough } from '../../track.ts';
 import type { Plane } from '../axes/plane.ts';
 import { emsOf } from '../axes/plane.ts';
@@ -84,15 +84,7 @@ export function drawNote(plane: Plane, note: LaneNote, taken: Occupied): readonl
   return labelled(box.lines.join(' '), [
     ...(box.hasStem ? stem : []),
     rect(box, 5, paint ?? { fill: 'surface' }),
-    ...box.lines.map((words, index, { length }) =>
-      text(
-        words,
-        { x: centre.x, y: centre.y + (index - (length - 1) / 2) * EM.line * font.size },
-        font,
-        color,
-        'middle',
-      ),
-    ),
+    ...centredLines(box.lines, centre, EM.line * font.size, font, color),
   ]);
 }
 
@@ -100,7 +92,7 @@ export function drawNote(plane: Plane, note: LaneNote, taken: Occupied): readonl
 function placesOf({ rows, scale }: Plane, note: LaneNote, row: Row, lines: readonly string[]): readonly Place[] {
   const { font, paint, about, onLaneUntil = note.at } = note;
   const x = xOf(scale, note.at);
-  const width = Math.max(...lines.map((one) => textWidth(one, font))) + (paint ? 0.8 * font.size : 4);
+  const width = widestOf(lines, font) + (paint ? 0.8 * font.size : 4);
   const height = font.size * (lines.length * EM.line + (paint && rows.isTall ? 0.3 : 0));
   const at = (left: number, dy: number, hasStem: boolean): Place => ({
     ...{ lines, width, height, hasStem },

@@ -10,8 +10,8 @@ import { drawCross } from '../../scene/elements/arrow.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../../scene/elements/labels.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
-import { labelled, line, rect, type Shape, text } from '../../shapes.ts';
-import { FONTS, textWidth } from '../../text.ts';
+import { centredLines, labelled, line, rect, type Shape } from '../../shapes.ts';
+import { FONTS, widestOf } from '../../text.ts';
 import { passesThrough, trackThrough } from '../../track.ts';
 import type { Plane } from '../axes/plane.ts';
 import { emsOf } from '../axes/plane.ts';
@@ -91,7 +91,7 @@ export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[],
     );
     for (const wrapping of wrappings) {
       const size = {
-        width: Math.max(...wrapping.map((one) => textWidth(one, font))) + 4,
+        width: widestOf(wrapping, font) + 4,
         height: wrapping.length * (font.size + 2) - 2,
       };
       const isApart = (place: Box) =>
@@ -104,9 +104,7 @@ export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[],
       if (box === undefined) continue;
       taken.labels.push(box);
       const color = isLost ? 'fault' : isSaid ? 'ink' : 'muted';
-      const texts = wrapping.map((words, index) =>
-        text(words, { x: centreOf(box).x, y: box.y + font.size / 2 + index * (font.size + 2) }, font, color, 'middle'),
-      );
+      const texts = centredLines(wrapping, centreOf(box), font.size + 2, font, color);
       return labelled(wrapping.join(' '), [rect(box, 3, { fill: 'surface' }), ...texts]);
     }
     return [];

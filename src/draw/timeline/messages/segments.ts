@@ -89,7 +89,8 @@ function recordEnd(trace: Trace, end: EventId, seen: Seen): SegmentFlight | unde
   const key = keyOfSend(trace, cause);
   const copy = copyOf(trace, end);
   // Only a copy's first end counts: a buffered segment has arrived, even if it is discarded later.
-  if (!isNew(seen.endedCopies, `${key}/${copy}`)) return undefined;
+  if (seen.endedCopies.has(`${key}/${copy}`)) return undefined;
+  seen.endedCopies.add(`${key}/${copy}`);
   const start = seen.data.get(key)?.findLast((one) => one.copy <= copy);
   if (start === undefined) return undefined;
   start.ended = true;
@@ -137,10 +138,4 @@ function lanesOf(trace: Trace, id: EventId): { readonly from: number; readonly t
 
 function detailOf(trace: Trace, id: EventId): Detail {
   return trace.extra(id) as Detail; // of a transport's step
-}
-
-function isNew(seen: Set<string>, key: string): boolean {
-  const size = seen.size;
-  seen.add(key);
-  return seen.size > size;
 }

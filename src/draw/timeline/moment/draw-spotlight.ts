@@ -25,6 +25,7 @@ import type { RoutedArrow } from '../../scene/elements/focus.ts';
 import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';
 import { path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textFloor } from '../../text.ts';
+import { horizontal } from '../../track.ts';
 import { extentOf, type Plane } from '../axes/plane.ts';
 import { smallFont } from '../axes/rows.ts';
 import { xOf } from '../axes/scale.ts';
@@ -210,10 +211,7 @@ export function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): re
   if (words === undefined || width <= 0) return [];
   taken.labels.push(words.box);
   const { y } = centreOf(words.box);
-  taken.arrows.push([
-    { x, y },
-    { x: x + width, y },
-  ]);
+  taken.arrows.push(horizontal(y, x, x + width));
   // It is open where it goes on beyond the view.
   const ends = [x, x + width]
     .filter((end) => end > 0 && end < plane.scale.width)
