@@ -3,6 +3,7 @@
 import { present } from '../core/base/assert.ts';
 import { atOnce } from '../core/base/at-once.ts';
 import type { Size } from '../core/base/geometry.ts';
+import { keptIn } from '../core/base/memoize.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import type { Micros, ProcessId, TrueTime } from '../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
@@ -206,8 +207,7 @@ function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Dr
   const stories = new Map<Chapter, Story>();
   return ({ at, towards, hidesNotes, isSlide = false, hidesFuture = isSlide, standsAlone }) => {
     const chapter = present(atOnce(tellRun(run, { chapterAt: at })).chapter, 'chapter');
-    const story = stories.get(chapter) ?? readStory(run, chapter);
-    stories.set(chapter, story);
+    const story = keptIn(stories, chapter, () => readStory(run, chapter));
     const moment = towards ?? atOnce(shownMoment(run, at));
     const lit = moment && { ...spotlightOf(run, moment), isPresented: isSlide };
     const spotlight = lit && (hidesNotes ? withoutNotes(lit) : withValues(run, lit));

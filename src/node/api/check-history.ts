@@ -1,5 +1,6 @@
 /** Checks a recorded history against a consistency model, within a time limit. */
 
+import { shellWord } from '../../analysis/programs/test-flags.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { availabilityOf, checkAvailability } from '../../core/check/availability.ts';
 import { HISTORY_MODELS, MAX_STEPS, outOfBudget } from '../../core/check/check-history.ts';
@@ -164,8 +165,4 @@ function decide(
     if (performance.now() >= deadline || check.steps >= MAX_STEPS) return outOfBudget(check);
     onProgress?.({ steps: check.steps });
   }
-}
-
-function shellWord(text: string): string {
-  return /^[\w.:-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

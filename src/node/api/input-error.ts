@@ -29,3 +29,12 @@ export function orThrow<Value>(result: Result<Value, string | readonly Problem[]
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Reports whatever `work` throws, such as an error of the file system, as bad input. */
+export function asInput<Value>(path: string, use: 'read' | 'written', work: () => Value): Value {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof InputError ? error : new InputError(`${path} cannot be ${use}: ${messageOf(error)}`);
+  }
+}

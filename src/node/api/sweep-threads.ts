@@ -9,7 +9,7 @@ import { type Dot, measureRuns } from '../../story/plot/measure-run.ts';
 import type { Metric } from '../../story/plot/metric.ts';
 import { type Sweep, type SweepPlan, seedsOf } from './sweep-plan.ts';
 import type { SweepOptions } from './sweep-types.ts';
-import { defineThread } from './thread.ts';
+import { defineThread, shareAmong } from './thread.ts';
 
 interface Job {
   readonly scenarios: readonly Scenario[];
@@ -40,22 +40,14 @@ export async function runSweep(plan: SweepPlan, onProgress?: SweepOptions['onPro
   const batches = batchesOf(job, seeds, clamp(Math.floor(total / count / BATCHES_PER_THREAD), 1, MAX_BATCH));
   const dots = variants.map((): Dot[] => []);
   let done = 0;
-  // All threads take from the one generator.
-  const work = async (ask: (batch: Batch) => Promise<readonly Dot[]>) => {
-    for (const batch of batches) {
-      dots[batch.variant]?.push(...(await ask(batch)));
-      done += batch.seeds.length;
-      onProgress?.({ done, total });
-    }
-  };
-  const threads = count > 1 ? Array.from({ length: count }, () => startThread(job)) : [];
-  try {
-    if (count > 1) await Promise.all(threads.map(({ ask }) => work(ask)));
-    // The caller's timers and signal handlers run between two batches.
-    else await work((batch) => setImmediate().then(() => measureBatch(job, batch)));
-  } finally {
-    await Promise.all(threads.map(({ stop }) => stop()));
-  }
+  // Without threads, the caller's timers and signal handlers run between two batches.
+  const here = { ask: (batch: Batch) => setImmediate().then(() => measureBatch(job, batch)), stop: async () => {} };
+  const threads = count > 1 ? Array.from({ length: count }, () => startThread(job)) : [here];
+  await shareAmong(threads, batches, (measured, batch) => {
+    dots[batch.variant]?.push(...measured);
+    done += batch.seeds.length;
+    onProgress?.({ done, total });
+  });
   return { ...plan, dots: dots.map((row) => row.sort((a, b) => a.seed - b.seed)) };
 }
 

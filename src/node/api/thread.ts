@@ -39,3 +39,20 @@ export function defineThread<Job, Call, Answer>(
     };
   };
 }
+
+/** Each thread takes the next call as soon as it has answered one. The threads are stopped afterwards. */
+export async function shareAmong<Call, Answer>(
+  threads: readonly Thread<Call, Answer>[],
+  calls: IterableIterator<Call>,
+  onAnswer: (answer: Answer, call: Call) => void,
+): Promise<void> {
+  try {
+    await Promise.all(
+      threads.map(async ({ ask }) => {
+        for (const call of calls) onAnswer(await ask(call), call);
+      }),
+    );
+  } finally {
+    await Promise.all(threads.map(({ stop }) => stop()));
+  }
+}

@@ -1,7 +1,7 @@
 /** Shares the pages of a site among threads. Both sides are here: each thread runs this file. */
 import { availableParallelism, totalmem } from 'node:os';
 import { present } from '../../core/base/assert.ts';
-import { defineThread } from '../api/thread.ts';
+import { defineThread, shareAmong } from '../api/thread.ts';
 import { PAGE_FILES, SITE_FILES } from './file-names.ts';
 import { readPage } from './pages.ts';
 import { type MadeFile, pageFile, type Site, siteFile } from './site-files.ts';
@@ -27,22 +27,13 @@ export async function makeSite(
   const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const length = Math.min(availableParallelism(), routes.length, Math.ceil(memory / BYTES_PER_THREAD));
   const threads = Array.from({ length }, () => startThread(site));
-  // All threads take from the one iterator.
-  const waiting = routes.values();
+
   let done = 0;
   onProgress(done);
-  try {
-    await Promise.all(
-      threads.map(async ({ ask }) => {
-        for (const route of waiting) {
-          files.push(...(await ask(route)));
-          done += 1;
-          onProgress(done);
-        }
-      }),
-    );
-  } finally {
-    await Promise.all(threads.map(({ stop }) => stop()));
-  }
+  await shareAmong(threads, routes.values(), (made) => {
+    files.push(...made);
+    done += 1;
+    onProgress(done);
+  });
   return files;
 }

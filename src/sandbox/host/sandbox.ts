@@ -1,4 +1,5 @@
 /** One untrusted module, as the rest of the host uses it: runs its handlers and claims on immutable versions of states. */
+import { keptIn } from '../../core/base/memoize.ts';
 import type { PersistentVector } from '../../core/base/persistent-vector.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
@@ -72,16 +73,12 @@ export class Sandbox {
 
   /** Whether the word occurs in the module. Parts of a run that it never names need not be tracked. */
   mentions(word: string): boolean {
-    const isMentioned = this.mentioned.get(word) ?? new RegExp(`\\b${word}\\b`).test(this.code);
-    this.mentioned.set(word, isMentioned);
-    return isMentioned;
+    return keptIn(this.mentioned, word, () => new RegExp(`\\b${word}\\b`).test(this.code));
   }
 
   /** What the module's `kindOf` says: the name of one of its kinds. */
   kindOf(id: ProcessId): Result<unknown, Failure> {
-    const kind = this.kinds.get(id) ?? this.ask('kindOf', () => id);
-    this.kinds.set(id, kind);
-    return kind;
+    return keptIn(this.kinds, id, () => this.ask('kindOf', () => id));
   }
 
   /** What the module's `scene` returns, as untrusted JSON. */

@@ -19,12 +19,7 @@ import type { Version } from './version.ts';
 
 export function sceneOf(module: CodeModule, sandbox: Sandbox): NonNullable<ProtocolPresentation['scene']> {
   // Views ask several times for the same moment.
-  const scenes = new WeakMap<World, Scene>();
-  return (world, run) => {
-    const scene = scenes.get(world) ?? sceneAt(module, sandbox, world, run);
-    scenes.set(world, scene);
-    return scene;
-  };
+  return memoize((world: World, run: RunSoFar) => sceneAt(module, sandbox, world, run));
 }
 
 function sceneAt(module: CodeModule, sandbox: Sandbox, world: World, run: RunSoFar): Scene {

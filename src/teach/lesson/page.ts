@@ -1,7 +1,7 @@
 /** A lesson's text while it is read: its fields, and what is wrong with them. */
 import type { Problem, Result } from '../../core/base/result.ts';
 import { MAX_LINE_LENGTH, MAX_TEXT_LENGTH } from './limits.ts';
-import type { Key, Part } from './read-lines.ts';
+import type { Field, Key, Part } from './read-lines.ts';
 
 /** Where problems are collected, and fields are looked up. */
 export class Page {
@@ -10,19 +10,19 @@ export class Page {
   wrong(line: number, message: string): void {
     this.problems.push({ path: '', line, message });
   }
-  value({ fields }: Part, key: Key): string | undefined {
-    const value = fields.find((field) => field.key === key)?.value;
-    return value === '' ? undefined : value;
+  value(part: Part, key: Key): string | undefined {
+    return fieldOf(part, key)?.value || undefined;
   }
-  lineOf({ fields, line }: Part, key: Key): number {
-    return fields.find((field) => field.key === key)?.line ?? line;
+  /** Says what is wrong at the line of a field, or of the part if it has no such field. */
+  wrongAt(part: Part, key: Key, message: string): void {
+    this.wrong(fieldOf(part, key)?.line ?? part.line, message);
   }
   /** Reads a field by `by`, whose failure is said at its line. */
   read<Value>(part: Part, key: Key, by: (value: string) => Result<Value, string>): Value | undefined {
     const value = this.value(part, key);
     if (value === undefined) return undefined;
     const read = by(value);
-    if (!read.ok) this.wrong(this.lineOf(part, key), read.error);
+    if (!read.ok) this.wrongAt(part, key, read.error);
     return read.ok ? read.value : undefined;
   }
   /** Each field once, none that has no place here, no line too long. */
@@ -40,3 +40,14 @@ export class Page {
     if (text.length > MAX_TEXT_LENGTH) this.wrong(line, `the text of a step has at most ${MAX_TEXT_LENGTH} characters`);
   }
 }
+
+export function fieldOf({ fields }: Part, key: Key): Field | undefined {
+  return fields.find((field) => field.key === key);
+}
+
+/** Leaves out the keys whose value is `undefined`: a field that a file does not have is no key of its lesson. */
+export function given<Fields extends object>(fields: Fields): Given<Fields> {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Given<Fields>;
+}
+
+type Given<Fields> = { [Name in keyof Fields]?: Exclude<Fields[Name], undefined> };

@@ -14,7 +14,7 @@ import { readDuration } from '../../core/scenario/units.ts';
 import { keyOfStep } from './ids.ts';
 import { LESSON_VERSION, LEVELS, type Lesson, type LessonStep, type Look, PARTS, type Task } from './lesson.ts';
 import { MAX_LESSON_BYTES, MAX_STEPS, MAX_TEXT_LENGTH, SPEEDS } from './limits.ts';
-import { Page } from './page.ts';
+import { fieldOf, given, Page } from './page.ts';
 import { KEYS_OF_VERSION_2, type Key, normalText, type Part, partsOf } from './read-lines.ts';
 import { readQuestion } from './read-question.ts';
 import { readSource } from './read-source.ts';
@@ -107,7 +107,7 @@ function readLines(lines: readonly string[]): LessonReading {
   if (page.value(head, 'lesson') === undefined) page.wrong(head.line, 'the title is missing: "lesson:" and a title');
   const level = page.value(head, 'level') ?? LEVELS[0];
   const found = LEVELS.find((one) => one === level);
-  if (found === undefined) page.wrong(page.lineOf(head, 'level'), unknownWord(level, 'no level', LEVELS));
+  if (found === undefined) page.wrongAt(head, 'level', unknownWord(level, 'no level', LEVELS));
   if (parts.length === 0) page.wrong(head.line, 'there is no step: a line --- begins one');
   if (parts.length > MAX_STEPS) page.wrong(head.line, `a lesson has at most ${MAX_STEPS} steps`);
   const steps = parts.slice(0, MAX_STEPS).map((part, index) => readStep(page, part, index === 0));
@@ -120,7 +120,7 @@ function readLines(lines: readonly string[]): LessonReading {
 
 function readRecap(page: Page, parts: readonly Part[]): string {
   for (const part of parts.slice(0, -1))
-    if (has(part, 'recap')) page.wrong(page.lineOf(part, 'recap'), '"recap:" belongs to the last step');
+    if (fieldOf(part, 'recap')) page.wrongAt(part, 'recap', '"recap:" belongs to the last step');
   const field = parts.at(-1)?.fields.find(({ key }) => key === 'recap');
   if (field === undefined) return '';
   const recap = normalText([field.value, ...field.block].join('\n'));
@@ -136,7 +136,7 @@ function checkIds(page: Page, steps: readonly LessonStep[], parts: readonly Part
       if (steps[index]?.[kind] === undefined) continue;
       const id = keyOfStep({ steps }, index) + 1;
       if (seen.has(id))
-        page.wrong(page.lineOf(part, 'id'), `two ${kind}s have the id ${id}: without "id:", it is the step's number`);
+        page.wrongAt(part, 'id', `two ${kind}s have the id ${id}: without "id:", it is the step's number`);
       seen.add(id);
     }
   }
@@ -153,19 +153,18 @@ function nothing(problem: Problem): LessonReading {
 
 function readStep(page: Page, part: Part, isFirst: boolean): LessonStep {
   page.check(part, ALL_BUT_HEAD);
-  const run = page.value(part, 'run') === undefined && !has(part, 'run') ? undefined : readSource(page, part, 'run');
+  const run = readSource(page, part, 'run');
   if (isFirst && (run === undefined || run.kind === 'edit'))
     page.wrong(part.line, 'the first step names its run, such as "run: raft/start-up"');
   const question = readQuestion(page, part);
   const task = readTask(page, part);
   const id = page.read(part, 'id', readId);
   return {
-    ...(id === undefined ? {} : { id }),
+    ...given({ id }),
     text: part.text,
-    ...(run === undefined ? {} : { run }),
+    ...given({ run }),
     look: readLook(page, part),
-    ...(question === undefined ? {} : { question }),
-    ...(task === undefined ? {} : { task }),
+    ...given({ question, task }),
   };
 }
 
@@ -174,10 +173,6 @@ const ALL_BUT_HEAD: readonly Key[] = [
   ...(['task', 'may change', 'solved when', 'solution', 'no solution'] as const),
   ...KEYS_OF_VERSION_2,
 ];
-
-function has({ fields }: Part, key: Key): boolean {
-  return fields.some((field) => field.key === key);
-}
 
 function readLook(page: Page, part: Part): Look {
   const at = page.read(part, 'at', readDuration);
@@ -190,19 +185,10 @@ function readLook(page: Page, part: Part): Look {
   const event = page.value(part, 'select');
   page.read(part, 'select', readEvent);
   if ((at ?? 0) > (until ?? Number.POSITIVE_INFINITY))
-    page.wrong(page.lineOf(part, 'until'), 'the run cannot play back: "until" is before "at"');
+    page.wrongAt(part, 'until', 'the run cannot play back: "until" is before "at"');
   if (askAt !== undefined && (askAt < (at ?? 0) || askAt > (until ?? askAt)))
-    page.wrong(page.lineOf(part, 'ask at'), '"ask at" lies between "at" and "until"');
-  return {
-    ...(at === undefined ? {} : { at }),
-    ...(askAt === undefined ? {} : { askAt }),
-    ...(until === undefined ? {} : { until }),
-    ...(speed === undefined ? {} : { speed }),
-    ...(views === undefined ? {} : { views }),
-    ...(show === undefined ? {} : { show }),
-    ...(highlight === undefined ? {} : { highlight }),
-    ...(event === undefined ? {} : { event }),
-  };
+    page.wrongAt(part, 'ask at', '"ask at" lies between "at" and "until"');
+  return given({ at, askAt, until, speed, views, show, highlight, event });
 }
 
 /** `0.1` or `1/10`. */
@@ -215,28 +201,21 @@ function readSpeed(text: string): Result<number, string> {
 
 function readTask(page: Page, part: Part): Task | undefined {
   const goal = page.value(part, 'task') ?? '';
-  if (!has(part, 'task')) {
+  if (!fieldOf(part, 'task')) {
     for (const key of ['task', 'may change', 'solved when', 'solution', 'no solution'] as const)
-      if (has(part, key)) page.wrong(page.lineOf(part, key), 'a task begins with "task:" and what is to be done');
+      if (fieldOf(part, key)) page.wrongAt(part, key, 'a task begins with "task:" and what is to be done');
     return undefined;
   }
-  if (goal === '') page.wrong(page.lineOf(part, 'task'), 'the task does not say what to do');
+  if (goal === '') page.wrongAt(part, 'task', 'the task does not say what to do');
   const solved = page.value(part, 'solved when') ?? '';
-  if (solved === '')
-    page.wrong(page.lineOf(part, 'task'), 'a task needs "solved when:", such as: claim linearizable broken');
+  if (solved === '') page.wrongAt(part, 'task', 'a task needs "solved when:", such as: claim linearizable broken');
   page.read(part, 'solved when', readCondition);
   const may = page.value(part, 'may change')?.split(/[\s,]+/);
   const parts = (may ?? []).flatMap((one) => PARTS.find((part) => part === one) ?? []);
   for (const one of may ?? [])
     if (!parts.some((known) => known === one))
-      page.wrong(page.lineOf(part, 'may change'), unknownWord(one, 'no part of a scenario', PARTS));
+      page.wrongAt(part, 'may change', unknownWord(one, 'no part of a scenario', PARTS));
   const solution = readSource(page, part, 'solution');
   const nonSolution = readSource(page, part, 'no solution');
-  return {
-    goal,
-    ...(may === undefined ? {} : { may: parts }),
-    solved,
-    ...(solution === undefined ? {} : { solution }),
-    ...(nonSolution === undefined ? {} : { nonSolution }),
-  };
+  return { goal, ...given({ may: may && parts }), solved, ...given({ solution, nonSolution }) };
 }

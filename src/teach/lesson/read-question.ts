@@ -7,7 +7,7 @@ import { readDuration } from '../../core/scenario/units.ts';
 import { choiceId } from './ids.ts';
 import type { Choice, Question } from './lesson.ts';
 import { MAX_CHOICES, MAX_LINE_LENGTH } from './limits.ts';
-import type { Page } from './page.ts';
+import { fieldOf, given, type Page } from './page.ts';
 import { type Field, type Part, unindented } from './read-lines.ts';
 import { readSource } from './read-source.ts';
 import { ANY_OTHER } from './wrong-presses.ts';
@@ -17,11 +17,11 @@ const OF_CHOICE = ['id', 'reason', 'run', 'at', 'until'] as const;
 const CHOICE_FIELD = new RegExp(`^(${OF_CHOICE.join('|')}) ?:(.*)$`, 'is');
 
 export function readQuestion(page: Page, part: Part): Question | undefined {
-  const field = part.fields.find(({ key }) => key === 'question');
+  const field = fieldOf(part, 'question');
   if (field === undefined) {
     for (const key of ['press', 'answer', 'reason', 'ask at'] as const)
       if (page.value(part, key) !== undefined)
-        page.wrong(page.lineOf(part, key), `"${key}:" belongs to a question, and this step has none`);
+        page.wrongAt(part, key, `"${key}:" belongs to a question, and this step has none`);
     return undefined;
   }
   if (field.value === '') page.wrong(field.line, '"question:" is followed by the question');
@@ -31,8 +31,8 @@ export function readQuestion(page: Page, part: Part): Question | undefined {
   const pick = PICKS.find((one) => one === press);
   const answer = page.value(part, 'answer');
   if (pick === undefined)
-    page.wrong(page.lineOf(part, 'press'), `${quote(press)} cannot be pressed: it is process, link or event`);
-  if (answer === undefined) page.wrong(page.lineOf(part, 'press'), 'the right answer is missing: "answer:"');
+    page.wrongAt(part, 'press', `${quote(press)} cannot be pressed: it is process, link or event`);
+  if (answer === undefined) page.wrongAt(part, 'press', 'the right answer is missing: "answer:"');
   const wrong = choicesIn(page, field);
   const isName = (text: string) => pick !== 'event' || text === ANY_OTHER;
   if (wrong.some(({ text, reason, ...others }) => !reason || !isName(text) || Object.keys(others).length > 0))
@@ -61,7 +61,7 @@ function readChoices(page: Page, field: Field, part: Part): readonly Choice[] {
   else if (new Set(choices.map(choiceId)).size < choices.length)
     page.wrong(line, 'two choices have the same id: without "id:", it is the letter of their place');
   if (page.value(part, 'answer') !== undefined)
-    page.wrong(page.lineOf(part, 'answer'), '"answer:" belongs to a question with "press:"');
+    page.wrongAt(part, 'answer', '"answer:" belongs to a question with "press:"');
   return choices;
 }
 
@@ -92,12 +92,7 @@ function readChoice(page: Page, lines: readonly string[], line: number): Choice 
       );
   }
   const own = readChoiceFields(page, { line, fields, text: '', stray: [] });
-  return {
-    text: lines[0]?.slice(2).trim() ?? '',
-    ...(right === undefined ? {} : { right }),
-    ...own,
-    ...(isSilent && { isSilent: true }),
-  };
+  return { text: lines[0]?.slice(2).trim() ?? '', ...given({ right }), ...own, ...(isSilent && { isSilent: true }) };
 }
 
 function readChoiceFields(page: Page, part: Part): Omit<Choice, 'text' | 'right'> {
@@ -108,18 +103,12 @@ function readChoiceFields(page: Page, part: Part): Omit<Choice, 'text' | 'right'
   const at = page.read(part, 'at', readDuration);
   const until = page.read(part, 'until', readDuration);
   if (id !== undefined && !/^[a-z]$/.test(id))
-    page.wrong(page.lineOf(part, 'id'), `${quote(id)} is no id of a choice: a letter from a to z`);
+    page.wrongAt(part, 'id', `${quote(id)} is no id of a choice: a letter from a to z`);
   if (run === undefined && (at ?? until) !== undefined)
     page.wrong(part.line, '"at:" and "until:" below a choice belong to its "run:", and it has none');
   if ((at ?? 0) > (until ?? Number.POSITIVE_INFINITY))
-    page.wrong(page.lineOf(part, 'until'), 'the run cannot play back: "until" is before "at"');
-  return {
-    ...(id === undefined ? {} : { id }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(run === undefined ? {} : { run }),
-    ...(at === undefined ? {} : { at }),
-    ...(until === undefined ? {} : { until }),
-  };
+    page.wrongAt(part, 'until', 'the run cannot play back: "until" is before "at"');
+  return given({ id, reason, run, at, until });
 }
 
 /** The lines after `index` that are blank, or indented more than it. */

@@ -1,12 +1,12 @@
 /** A field that names a run. */
 import { quote } from '../../core/base/sentences.ts';
 import type { RunSource } from './lesson.ts';
-import type { Page } from './page.ts';
+import { fieldOf, type Page } from './page.ts';
 import type { Field, Key, Part } from './read-lines.ts';
 
 /** A path of the gallery on the line itself, or below it a scenario or an edit. */
 export function readSource(page: Page, part: Part, key: Key): RunSource | undefined {
-  const field = part.fields.find((one) => one.key === key);
+  const field = fieldOf(part, key);
   if (field === undefined) return undefined;
   const text = field.block.join('\n').trim();
   if (field.value !== '' && text === '') {

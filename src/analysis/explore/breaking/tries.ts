@@ -1,5 +1,7 @@
 /** The tries of the search for a breaking run: the user's run, kept runs, the gallery's runs, and random ones. */
+
 import { present } from '../../../core/base/assert.ts';
+import { keptIn, memoize } from '../../../core/base/memoize.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
@@ -95,12 +97,9 @@ function laterTries({ own, staged, ofAimed, ofRounds }: Bases, { protocol, isLat
 
 /** Draws a base, and prefers one whose run uses a changed rule. Not always: some rules are used only after a fault. */
 function chooser(protocol: ProtocolDefinition) {
-  const known = new Map<Scenario, boolean>();
-  const usesRule = (base: Scenario) => {
-    const uses = known.get(base) ?? Object.keys(runUpTo(base, protocol, PROBE_EVENTS).departures).length > 0;
-    known.set(base, uses);
-    return uses;
-  };
+  const usesRule = memoize(
+    (base: Scenario) => Object.keys(runUpTo(base, protocol, PROBE_EVENTS).departures).length > 0,
+  );
   return (bases: readonly Scenario[], random: RandomSource): Scenario =>
     random.someOf(bases, 6).find(usesRule) ?? random.oneOf(bases);
 }
@@ -111,14 +110,13 @@ function aimer(protocol: ProtocolDefinition) {
   return (base: Scenario, position: number, known: string | undefined): Scenario | undefined => {
     const keepsMisses = known === undefined && position % STALL_EVERY === 0;
     const key = `${printText(base, protocol)} ${known} ${keepsMisses}`;
-    const tries =
-      cache.get(key) ??
+    const tries = keptIn(cache, key, () =>
       aimedTries({
         ...{ base, protocol, keepsMisses, space: aimedSpace(base, protocol) },
         targets: safetyClaimsOf(protocol).filter(({ id }) => id !== known),
         keepsProcesses: !isOfOneKind(base),
-      });
-    cache.set(key, tries);
+      }),
+    );
     const scenario = tries(position);
     return scenario && withAftermath(scenario, keepsMisses);
   };

@@ -1,5 +1,6 @@
 /** A run as the timeline reads it: its exchanges, and the messages and events of its moments. */
 
+import { keptIn } from '../../../core/base/memoize.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
@@ -27,11 +28,7 @@ export function readStory(run: Simulation, chapter: Pick<Chapter, 'from' | 'to' 
     span: { from: chapter.from, to: Math.max(chapter.to, chapter.from + 1) },
     moments: chapter.moments,
     exchanges: (before?.run.protocol === run.protocol ? before.exchanges : new Exchanges()).grownTo(run),
-    spotlightOf: (moment) => {
-      const spotlight = spotlights.get(moment) ?? spotlightOf(run, moment);
-      spotlights.set(moment, spotlight);
-      return spotlight;
-    },
+    spotlightOf: (moment) => keptIn(spotlights, moment, () => spotlightOf(run, moment)),
   };
 }
 

@@ -6,7 +6,7 @@ import { USUAL_SPACE } from '../../../analysis/explore/space.ts';
 import { hitIn, targetsOf } from '../../../analysis/explore/target.ts';
 import { misfitOf } from '../../../core/sim/goal/goal-situation.ts';
 import { exploreScenario } from '../../api/explore.ts';
-import { InputError, messageOf, orThrow } from '../../api/input-error.ts';
+import { asInput, InputError, orThrow } from '../../api/input-error.ts';
 import { type Opened, openText } from '../../api/open-scenario.ts';
 import type { ExploreProgress } from '../../api/types.ts';
 import { type Command, EXIT } from '../command.ts';
@@ -116,10 +116,8 @@ async function checkResult(line: string, file: string): Promise<ShardResult> {
 }
 
 function parseResult(line: string, file: string): { readonly scenario: unknown; readonly found: unknown } {
-  try {
+  return asInput(file, 'read', () => {
     const { scenario, found } = JSON.parse(line);
     return { scenario, found };
-  } catch (error) {
-    throw new InputError(`${file} cannot be read: ${messageOf(error)}`);
-  }
+  });
 }

@@ -7,7 +7,7 @@ import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../t
 import { type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
 import { gradeAnswer } from '../../../teach/grade/grade-answer.ts';
 import { type Graded, toCsv } from '../../../teach/grade/grade-table.ts';
-import { InputError, messageOf } from '../../api/input-error.ts';
+import { asInput, InputError } from '../../api/input-error.ts';
 import { atMost } from '../arguments.ts';
 import { type Command, EXIT } from '../command.ts';
 import { gradeHomework, homeworkIn } from '../grade-homework.ts';
@@ -74,16 +74,14 @@ async function grade(exercise: Exercise, { name, text, problem }: HandedIn, labe
 
 /** A path that does not exist is bad input. */
 function filesAt(path: string): readonly string[] {
-  try {
+  return asInput(path, 'read', () => {
     if (path === STDIN || !statSync(path).isDirectory()) return [path];
     return readdirSync(path)
       .filter((name) => !name.startsWith('.'))
       .sort()
       .map((name) => join(path, name))
       .filter((file) => statSync(file, { throwIfNoEntry: false })?.isDirectory() !== true);
-  } catch (error) {
-    throw new InputError(`${path} cannot be read: ${messageOf(error)}`);
-  }
+  });
 }
 
 /** A file that holds no text is one learner's problem, and gets a row. */

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
 import { pathOfRoute } from '../../../core/scenario/link/page-path.ts';
-import { InputError, messageOf } from '../../api/input-error.ts';
+import { asInput, InputError } from '../../api/input-error.ts';
 import { readBaseAddress } from '../../site/base-address.ts';
 import { INDEX, type SiteFile } from '../../site/file-names.ts';
 import { atMost } from '../arguments.ts';
@@ -27,13 +27,13 @@ export const command: Command = {
       throw new InputError(`the pages are made from the lab in ${page.folder}: name a folder outside it`);
     await page.build();
     await page.buildSingleFile();
-    const lab = inFolder(target, () => readLab(page.folder));
+    const lab = asInput(target, 'written', () => readLab(page.folder));
     const routes = base === undefined ? [] : await (await import('../../site/pages.ts')).pageRoutes();
     const pages = base === undefined ? undefined : { base, paths: routes.map(pathOfRoute) };
-    inFolder(target, () => checkFolder(target, lab, pages));
+    asInput(target, 'written', () => checkFolder(target, lab, pages));
     // All is drawn before anything is written, so that Ctrl+C in those minutes leaves an earlier site as it was.
     const files = base === undefined ? lab : [...lab, ...(await drawPages(routes, lab, base))];
-    for (const path of inFolder(target, () => writeSite(target, files, pages)))
+    for (const path of asInput(target, 'written', () => writeSite(target, files, pages)))
       printError(`The page ${path} is no longer in the lab, and was deleted.`);
     print(`The lab is in ${target}${pages ? `, with ${grouped(routes.length)} pages for ${base}` : ''}\n`);
     return EXIT.ok;
@@ -42,7 +42,7 @@ export const command: Command = {
 
 function chosenBase(given: unknown, target: string): string | undefined {
   if (given !== undefined) return readBaseAddress(given);
-  const base = inFolder(target, () => earlierPages(target))?.base;
+  const base = asInput(target, 'written', () => earlierPages(target))?.base;
   if (base !== undefined) printError(`${target} has pages for ${base}, which are updated too.`);
   return base;
 }
@@ -53,15 +53,6 @@ async function drawPages(routes: readonly string[], lab: readonly SiteFile[], ba
   const files = await makeSite(routes, { template, base }, (done) => showCount('Drawing pages', done, routes.length));
   for (const { warning } of files) if (warning !== undefined) printError(warning);
   return files.map(({ name, content }) => [name, content]);
-}
-
-/** Reports an error of the file system as bad input. */
-function inFolder<Value>(target: string, work: () => Value): Value {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof InputError ? error : new InputError(`${target} cannot be written: ${messageOf(error)}`);
-  }
 }
 
 function realFolder(path: string): string {

@@ -1,10 +1,11 @@
 /** Finds out whether the arguments of `draw` name a log, and reads its files. */
+
 import { existsSync, statSync } from 'node:fs';
 import { abridged, count } from '../../../core/base/words.ts';
 import { type LogFile, MAX_PLAIN_LOG_BYTES } from '../../../interop/logs/plain/plain-log.ts';
 import { plainLogTooLarge } from '../../../interop/logs/plain/read-plain-log.ts';
 import { OUTPUT_NAME, type RecognizedFile } from '../../../interop/recognize-file.ts';
-import { InputError, messageOf, OptionError, orThrow } from '../../api/input-error.ts';
+import { asInput, InputError, OptionError, orThrow } from '../../api/input-error.ts';
 import type { Arguments } from '../command.ts';
 import { filesInFolder } from '../history-files.ts';
 import { nameOf, readFile, recognize, STDIN } from '../read-file.ts';
@@ -51,15 +52,13 @@ function isFolder(path: string): boolean {
 }
 
 function pathsIn(path: string): readonly string[] {
-  try {
-    return isFolder(path)
+  return asInput(path, 'read', () =>
+    isFolder(path)
       ? filesInFolder(path)
           .map(({ source }) => source)
           .sort()
-      : [path];
-  } catch (error) {
-    throw error instanceof InputError ? error : new InputError(`${path} cannot be read: ${messageOf(error)}`);
-  }
+      : [path],
+  );
 }
 
 /** undefined: a link, or a file that is no text. */

@@ -1,11 +1,12 @@
 /** `--out` and `--open`. */
+
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { accessSync, constants, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { statSync } from 'node:fs';
 import { messageOf, OptionError } from '../../api/input-error.ts';
 import type { Page } from '../command.ts';
 import { listen, serveFolder } from '../static-server.ts';
+import { checkWritable } from '../write-file.ts';
 import { printLines } from './terminal.ts';
 
 const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' };
@@ -16,9 +17,8 @@ export function checkOut(file: string, bin: string): void {
   try {
     const old = statSync(file, { throwIfNoEntry: false });
     const program = statSync(bin, { throwIfNoEntry: false });
-    if (old?.isDirectory() || file.endsWith('/')) throw new Error('it is a folder');
+    checkWritable(file);
     if (old !== undefined && old.ino === program?.ino && old.dev === program.dev) throw new Error('it is your program');
-    accessSync(old === undefined ? dirname(file) : file, constants.W_OK);
   } catch (error) {
     throw new OptionError('out', `out: ${file} cannot be written: ${messageOf(error)}`);
   }
