@@ -1,5 +1,7 @@
 /** The messages in flight: the tail of a state row, kept in a canonical order so that equal states have equal rows. */
+
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
+import { comesFirst } from './fingerprints.ts';
 import type { Processes } from './processes.ts';
 import type { Message } from './tables.ts';
 
@@ -87,8 +89,7 @@ export class Flights {
   comesBefore(one: number, other: number): boolean {
     if (this.order !== 'set') return this.order === 'links' && this.linkOf(one) < this.linkOf(other);
     const { low, high } = this.processes.messageHashes;
-    const [first, second] = [low[one] as number, low[other] as number];
-    return first === second ? (high[one] as number) < (high[other] as number) : first < second;
+    return comesFirst(low[one] as number, high[one] as number, low[other] as number, high[other] as number);
   }
 
   private linkOf(message: number): number {

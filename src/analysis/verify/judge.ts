@@ -2,6 +2,7 @@
  * Memoizes a claim in user code. A result is reused in every state that agrees on what the claim read to reach it: a
  * claim that reads the term only of leaders is not asked again when a follower's term changes.
  */
+import { keptIn } from '../../core/base/memoize.ts';
 import type { InFlightMessage, Judgement, ProcessView, ReadSet } from '../../core/sim/protocol/any-order.ts';
 import type { StateClaim } from '../../core/sim/protocol/claims.ts';
 import type { Interner } from './intern.ts';
@@ -82,11 +83,10 @@ export class Judge {
     const read =
       fields?.map(([id, field]) => [ids.indexOf(id), field] as const) ??
       ids.flatMap((_, lane) => [...this.viewOf(lane, state).fields.keys()].map((field) => [lane, field] as const));
-    return [...ids.map((_, lane) => [lane, undefined] as const), ...read].map(([lane, field]) => {
-      const column = this.columns.get(field) ?? { field, ids: [] };
-      this.columns.set(field, column);
-      return { lane, column };
-    });
+    return [...ids.map((_, lane) => [lane, undefined] as const), ...read].map(([lane, field]) => ({
+      lane,
+      column: keptIn(this.columns, field, () => ({ field, ids: [] })),
+    }));
   }
 
   /** Follows the state to where the tree ends, and adds a fork for each reading that is not on that way. */

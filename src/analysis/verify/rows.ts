@@ -1,4 +1,5 @@
 /** Compact storage for many variable-length rows of integers. */
+import { doubled } from './fingerprints.ts';
 
 /** Maximum integers per block. A row never spans two blocks. */
 const BLOCK = 1 << 20;
@@ -49,11 +50,9 @@ export class Rows {
 
   private grow(): void {
     const offsets = new Float64Array(2 * this.length);
-    const sizes = new Int32Array(2 * this.length);
     offsets.set(this.offsets);
-    sizes.set(this.sizes);
     this.offsets = offsets;
-    this.sizes = sizes;
+    this.sizes = doubled(this.sizes);
   }
 }
 

@@ -1,11 +1,12 @@
 /** First pass over a log: where its executions and events stand. No clock is looked at before the events are counted. */
 
-import { fail, ok, type Result } from '../../core/base/result.ts';
+import { ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { thousands } from '../../core/base/words.ts';
 import { type Irregular, MAX_LOG_EVENTS, MAX_LOG_EXECUTIONS, MAX_UNANCHORED_LINE } from './imported-log.ts';
 import type { CompiledFormat } from './log-format.ts';
 import { eventsInLines, type FoundEvent, linesIn } from './log-lines.ts';
+import { refusal } from './reading.ts';
 
 /** One event as it was found, nothing checked. */
 export interface MatchedEvent {
@@ -47,7 +48,7 @@ const SLICE = 2_000;
 export function* matchEvents(text: string, format: CompiledFormat): Generator<number, Result<MatchedLog>> {
   const lines = new LineCounter(text);
   const long = longLine(text, format);
-  if (long !== undefined) return fail([{ path: '', line: lines.at(long), message: LONG_LINE }]);
+  if (long !== undefined) return refusal(LONG_LINE, lines.at(long));
   const executions: MatchedExecution[] = [];
   const unread = new Unread(text);
   const { expression } = format;
@@ -69,18 +70,18 @@ export function* matchEvents(text: string, format: CompiledFormat): Generator<nu
       if (total % SLICE === 0) yield last / text.length;
     }
     if (events.length === 0 && (segment.label !== '' || segment.to === text.length))
-      return fail([nothingFound(text, segment, lines)]);
+      return nothingFound(text, segment, lines);
     unread.look(last, segment.to, lines);
     if (events.length > 0) executions.push({ label: segment.label, events });
     if (executions.length > MAX_LOG_EXECUTIONS)
       return tooMany(`${thousands(MAX_LOG_EXECUTIONS)} executions`, lines.at(last));
   }
-  if (executions.length === 0) return fail([{ path: '', message: 'the log is empty: there is no event in it' }]);
+  if (executions.length === 0) return refusal('the log is empty: there is no event in it');
   return ok({ text, executions, unread: { count: unread.count, first: unread.first } });
 }
 
 function tooMany(limit: string, line: number): Result<never> {
-  return fail([{ path: '', line, message: `the log holds more than ${limit}` }]);
+  return refusal(`the log holds more than ${limit}`, line);
 }
 
 const LONG_LINE = `the line has more than ${thousands(MAX_UNANCHORED_LINE)} characters: expected an expression that begins with ^`;
@@ -140,11 +141,7 @@ function present(groups: Readonly<Record<string, string | undefined>>): Readonly
 function nothingFound(text: string, segment: Segment, lines: LineCounter) {
   const start = segment.from + text.slice(segment.from, segment.to).search(/\S/);
   const where = segment.label === '' ? '' : ` in the execution ${quote(segment.label)}`;
-  return {
-    path: '',
-    line: lines.at(start),
-    message: `the expression finds no event${where}: expected host and clock, e.g. \`A {"A":1}\``,
-  };
+  return refusal(`the expression finds no event${where}: expected host and clock, e.g. \`A {"A":1}\``, lines.at(start));
 }
 
 /** Names for those without one, and a number where two are called the same. */

@@ -6,6 +6,7 @@ import { quote } from '../../core/base/sentences.ts';
 import { thousands } from '../../core/base/words.ts';
 import { type Irregular, MAX_CLOCK_CELLS, MAX_LOG_HOSTS } from './imported-log.ts';
 import type { MatchedEvent, MatchedExecution } from './match-events.ts';
+import { refusal } from './reading.ts';
 
 /**
  * The clocks of one execution: what each event says it knows of other hosts, as pairs in one long row. Counters count
@@ -50,7 +51,7 @@ export function* readClocks({ events }: MatchedExecution): Generator<number, Res
   const pairCounter: number[] = [];
   for (const [index, event] of events.entries()) {
     const entries = readClock(event);
-    if (!entries.ok) return fail([entries.error]);
+    if (!entries.ok) return entries;
     lane[index] = lanes.get(event.host) ?? 0;
     for (const [host, counter] of entries.value) {
       if (host === event.host) own[index] = counter;
@@ -89,47 +90,43 @@ function tooMuch(hosts: number, events: number): Problem | undefined {
 }
 
 /** One clock, its entries checked. */
-function readClock(event: MatchedEvent): Result<readonly (readonly [string, number])[], Problem> {
+function readClock(event: MatchedEvent): Result<readonly (readonly [string, number])[]> {
   const { host, clock, line } = event;
-  if (host === '') return fail(problem('the host has no name: expected it before the clock, e.g. `A {"A":1}`', line));
+  if (host === '') return refusal('the host has no name: expected it before the clock, e.g. `A {"A":1}`', line);
   if (clock.length > LONGEST_CLOCK)
-    return fail(problem(`the clock of ${quote(host)} has more than ${thousands(LONGEST_CLOCK)} characters`, line));
+    return refusal(`the clock of ${quote(host)} has more than ${thousands(LONGEST_CLOCK)} characters`, line);
   let json: unknown;
   try {
     // TLC prints the clock inside a TLA+ string, so its quotes are escaped.
     json = JSON.parse(/^\s*\{\s*\\"/.test(clock) ? clock.replaceAll('\\"', '"') : clock);
   } catch {
-    return fail(
-      problem(
-        `the clock of ${quote(host)} is not JSON: expected e.g. {${quote(host)}:1}, found ${shortened(clock)}`,
-        line,
-      ),
+    return refusal(
+      `the clock of ${quote(host)} is not JSON: expected e.g. {${quote(host)}:1}, found ${shortened(clock)}`,
+      line,
     );
   }
   if (json === null || typeof json !== 'object' || Array.isArray(json))
-    return fail(
-      problem(
-        `the clock of ${quote(host)} is no JSON object: expected e.g. {${quote(host)}:1}, found ${shortened(clock)}`,
-        line,
-      ),
+    return refusal(
+      `the clock of ${quote(host)} is no JSON object: expected e.g. {${quote(host)}:1}, found ${shortened(clock)}`,
+      line,
     );
   const entries = Object.entries(json as Readonly<Record<string, unknown>>);
   for (const [name, counter] of entries) {
     if (typeof counter !== 'number' || !Number.isInteger(counter) || counter < 0) {
       const found = shortened(JSON.stringify(counter));
-      return fail(
-        problem(`the clock of ${quote(host)} has ${found} for ${quote(name)}: expected a whole number from 0`, line),
+      return refusal(
+        `the clock of ${quote(host)} has ${found} for ${quote(name)}: expected a whole number from 0`,
+        line,
       );
     }
     if (counter > LARGEST)
-      return fail(
-        problem(`the clock of ${quote(host)} has ${counter} for ${quote(name)}: expected at most ${LARGEST}`, line),
+      return refusal(
+        `the clock of ${quote(host)} has ${counter} for ${quote(name)}: expected at most ${LARGEST}`,
+        line,
       );
   }
   if (!Object.hasOwn(json, host))
-    return fail(
-      problem(`the clock of ${quote(host)} has no entry for ${quote(host)} itself: expected its own count`, line),
-    );
+    return refusal(`the clock of ${quote(host)} has no entry for ${quote(host)} itself: expected its own count`, line);
   return ok(entries as (readonly [string, number])[]);
 }
 

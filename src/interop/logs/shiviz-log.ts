@@ -1,6 +1,7 @@
 /** Reads logs in the formats of ShiViz, GoVector and its tracing library. Everything that is wrong has its line and what was expected. */
+
 import { atOnce } from '../../core/base/at-once.ts';
-import { fail, ok, type Result } from '../../core/base/result.ts';
+import { ok, type Result } from '../../core/base/result.ts';
 import { plainText } from '../plain-text.ts';
 import { joinAppended } from './appended-logs.ts';
 import { type ImportedExecution, type ImportedLog, type LogFormat, MAX_LOG_BYTES } from './imported-log.ts';
@@ -9,6 +10,7 @@ import { compileFormat, guessFormat, splitHeader } from './log-format.ts';
 import { type MatchedExecution, matchEvents, named } from './match-events.ts';
 import { type Causality, orderEvents } from './order-events.ts';
 import { type Clocks, readClocks } from './read-clocks.ts';
+import { irregular, refusal, reporting } from './reading.ts';
 import { isTracingLog, matchRecords } from './tracing-log.ts';
 
 /** Shares of the work by pass: finding events, reading clocks, ordering. */
@@ -17,7 +19,7 @@ const PASSES = { match: 0.4, read: 0.4, order: 0.2 } as const;
 /** Reads a log in slices: yields how much of the work is done, from 0 to 1. What is not asked for is guessed. */
 export function* readLog(written: string, asked: Partial<LogFormat> = {}): Generator<number, Result<ImportedLog>> {
   const refused = tooLarge(written.length);
-  if (refused !== undefined) return fail([{ path: '', message: refused }]);
+  if (refused !== undefined) return refusal(refused);
   const { text, format: stated } = splitHeader(plainText(written));
   const format = { ...guessFormat(text), ...stated, ...asked };
   const compiled = compileFormat(format);
@@ -26,7 +28,7 @@ export function* readLog(written: string, asked: Partial<LogFormat> = {}): Gener
   const isGuessed = (asked.expression ?? stated.expression) === undefined;
   const match =
     isGuessed && isTracingLog(text) ? matchRecords : isGuessed && hasListClocks(text) ? matchLists : matchEvents;
-  const matched = yield* scaled(match(text, compiled.value), 0, PASSES.match);
+  const matched = yield* reporting(match(text, compiled.value), (done) => PASSES.match * done);
   if (!matched.ok) return matched;
   const executions = named(joinAppended(matched.value.executions));
   const total = executions.reduce((sum, { events }) => sum + events.length, 0);
@@ -35,7 +37,7 @@ export function* readLog(written: string, asked: Partial<LogFormat> = {}): Gener
   for (const execution of executions) {
     const share = execution.events.length / total;
     const start = PASSES.match + (1 - PASSES.match) * before;
-    const done = yield* scaled(readExecution(execution), start, (1 - PASSES.match) * share);
+    const done = yield* reporting(readExecution(execution), (part) => start + (1 - PASSES.match) * share * part);
     if (!done.ok) return done;
     read.push(done.value);
     before += share;
@@ -64,20 +66,11 @@ export function tooLarge(bytes: number): string | undefined {
 
 function* readExecution(execution: MatchedExecution): Generator<number, Result<ImportedExecution>> {
   const reads = PASSES.read / (PASSES.read + PASSES.order);
-  const clocks = yield* scaled(readClocks(execution), 0, reads);
+  const clocks = yield* reporting(readClocks(execution), (done) => reads * done);
   if (!clocks.ok) return clocks;
-  const causality = yield* scaled(orderEvents(execution, clocks.value), reads, 1 - reads);
+  const causality = yield* reporting(orderEvents(execution, clocks.value), (done) => reads + (1 - reads) * done);
   if (!causality.ok) return causality;
   return ok(columnsOf(execution, clocks.value, causality.value));
-}
-
-/** Passes on the progress of one part as part of the whole. */
-function* scaled<Value>(part: Generator<number, Value>, from: number, share: number): Generator<number, Value> {
-  for (;;) {
-    const step = part.next();
-    if (step.done === true) return step.value;
-    yield from + share * step.value;
-  }
 }
 
 /** The columns in the order of the trace: by depth, and within one depth as in the text. */
@@ -103,7 +96,7 @@ function columnsOf(
   order.forEach((event, at) => {
     vectors.set(causality.vectors.subarray(event * hosts.length, (event + 1) * hosts.length), at * hosts.length);
   });
-  const lines = causality.completed.map((event) => events[event]?.line ?? 0);
+  const completed = irregular(causality.completed.map((event) => events[event]?.line ?? 0));
   // Where events were counted anew, each keeps its clock as it is written.
   const isRecounted = clocks.missingCounts.count + clocks.repeatedCounts.count > 0;
   const hasFields = isRecounted || events.some(({ fields }) => fields !== undefined);
@@ -129,8 +122,8 @@ function columnsOf(
     missingCounts: clocks.missingCounts,
     repeatedCounts: clocks.repeatedCounts,
     ...(uncounted && { uncounted }),
-    completed: lines.length,
-    firstCompleted: lines.reduce((first, line) => Math.min(first, line), lines[0] ?? 0),
+    completed: completed.count,
+    firstCompleted: completed.first,
   };
 }
 

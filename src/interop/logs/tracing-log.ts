@@ -1,10 +1,11 @@
 /** `trace_output.log` of DistributedClocks/tracing: a JSON record on each line. */
 
-import { fail, ok, type Result } from '../../core/base/result.ts';
+import { ok, type Result } from '../../core/base/result.ts';
 import { thousands } from '../../core/base/words.ts';
 import { type Edn, fieldOf, isList, isMap, nameOf, parseValues } from '../histories/edn.ts';
 import { MAX_LOG_EVENTS } from './imported-log.ts';
 import type { MatchedEvent, MatchedLog } from './match-events.ts';
+import { refusal } from './reading.ts';
 
 /** Records between two reports of progress. */
 const SLICE = 2_000;
@@ -30,9 +31,7 @@ export function* matchRecords(written: string): Generator<number, Result<Matched
       continue;
     }
     if (events.length === MAX_LOG_EVENTS)
-      return fail([
-        { path: '', line: index + 1, message: `the log holds more than ${thousands(MAX_LOG_EVENTS)} events` },
-      ]);
+      return refusal(`the log holds more than ${thousands(MAX_LOG_EVENTS)} events`, index + 1);
     const from = text.length;
     const body = jsonOf(fieldOf(record, 'Body'));
     text += `${nameOf(fieldOf(record, 'Tag') ?? '')}${body === '{}' || body === 'null' ? '' : ` ${body}`}`;
@@ -46,7 +45,7 @@ export function* matchRecords(written: string): Generator<number, Result<Matched
       fields: { TraceID: jsonOf(fieldOf(record, 'TraceID')) },
     });
   }
-  if (events.length === 0) return fail([{ path: '', line: unread.first, message: 'the record is no JSON' }]);
+  if (events.length === 0) return refusal('the record is no JSON', unread.first);
   return ok({ text, executions: [{ label: 'execution 1', events }], unread });
 }
 

@@ -1,5 +1,5 @@
 /** Which of a module's kinds a process runs. */
-import { fail, ok, type Result } from '../../core/base/result.ts';
+import { allOf, fail, ok, type Result } from '../../core/base/result.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Failure } from '../shared/calls.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -18,6 +18,5 @@ export function kindsOf(
   sandbox: Sandbox,
   processes: readonly ProcessId[],
 ): Result<readonly Kind[], Failure> {
-  const results = processes.map((id) => kindOf(module, sandbox, id));
-  return results.find((result) => !result.ok) ?? ok(results.flatMap((result) => (result.ok ? [result.value] : [])));
+  return allOf(processes.map((id) => kindOf(module, sandbox, id)));
 }

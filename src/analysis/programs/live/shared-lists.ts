@@ -1,4 +1,5 @@
 /** Long answers repeat each other, and a list takes many times the memory of its text. So equal lists are kept once. */
+import { keptIn } from '../../../core/base/memoize.ts';
 import type { Json } from '../../../core/model/scenario.ts';
 import { isJsonList, isJsonObject } from '../exact-json.ts';
 
@@ -13,9 +14,6 @@ export class SharedLists {
     if (isJsonObject(value))
       return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, this.share(field)]));
     if (!isJsonList(value) || value.length > MAX_ITEMS) return value;
-    const text = JSON.stringify(value);
-    const known = this.byText.get(text);
-    if (known === undefined) this.byText.set(text, value);
-    return known ?? value;
+    return keptIn(this.byText, JSON.stringify(value), () => value);
   }
 }

@@ -2,6 +2,7 @@
  * The kafka workload. Its tasks are `send` with `[key, message]`, `poll`, `assign` with keys, and `crash`, which makes a
  * client forget its offsets. The final polls begin with `rewind`, which assigns keys at offset 0.
  */
+import { keptIn } from '../../../core/base/memoize.ts';
 import { own } from '../../../core/base/own.ts';
 import { checkKafka, type Doubts } from '../../../core/check/kafka.ts';
 import type { HistoryOperation, PolledLog } from '../../../core/check/recorded-history.ts';
@@ -66,12 +67,8 @@ export const kafka: Workload = {
 function check(history: readonly TestOperation[], doubts: Doubts): Finding {
   // Many polls get the same entries, and share one copy of them.
   const copies = new Map<string, PolledLog>();
-  const copyOf = ([key, log]: readonly [string, Json]): PolledLog => {
-    const text = JSON.stringify([key, log]);
-    const copy = copies.get(text) ?? polledLog(key, log);
-    copies.set(text, copy);
-    return copy;
-  };
+  const copyOf = ([key, log]: readonly [string, Json]): PolledLog =>
+    keptIn(copies, JSON.stringify([key, log]), () => polledLog(key, log));
   const found = checkKafka(
     history.map((one) => operationOf(one, copyOf)),
     doubts,

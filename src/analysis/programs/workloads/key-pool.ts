@@ -1,4 +1,5 @@
 /** The keys of transactions and Kafka logs, drawn as Elle draws them. */
+import { keptIn } from '../../../core/base/memoize.ts';
 import type { Random, WorkloadSettings } from './workload.ts';
 
 export interface KeyPool {
@@ -15,9 +16,7 @@ export function keyPool({ keyCount, maxWritesPerKey }: WorkloadSettings, random:
   const drawSlot = (): { key: number; writes: number } => {
     let index = size - 1;
     while (random() < 0.5) index = (index + size - 1) % size;
-    const slot = slots.get(index) ?? { key: index, writes: 0 };
-    slots.set(index, slot);
-    return slot;
+    return keptIn(slots, index, () => ({ key: index, writes: 0 }));
   };
   return {
     key: () => drawSlot().key,

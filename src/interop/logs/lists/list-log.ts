@@ -1,9 +1,11 @@
 /** Logs whose vector clocks are lists, such as `[2, 0]`. They are given names, and then read like all others. */
+
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { thousands } from '../../../core/base/words.ts';
-import { type Irregular, MAX_LOG_EVENTS, MAX_LOG_EXECUTIONS } from '../imported-log.ts';
+import { MAX_LOG_EVENTS, MAX_LOG_EXECUTIONS } from '../imported-log.ts';
 import { clockLineOf } from '../log-lines.ts';
 import type { MatchedEvent, MatchedLog } from '../match-events.ts';
+import { irregular, refusal } from '../reading.ts';
 import { type ListEvent, listEvents, stepOf } from './list-events.ts';
 import { keyOf, listLines } from './list-lines.ts';
 import { brokenRule } from './list-rules.ts';
@@ -24,12 +26,12 @@ export function hasListClocks(text: string): boolean {
 /** An event's words may come from several lines, so the result has a text of its own. */
 export function* matchLists(written: string): Generator<number, Result<MatchedLog>> {
   const lines = listLines(written);
-  if (lines.length > MAX_LOG_EVENTS) return refused(`the log holds more than ${thousands(MAX_LOG_EVENTS)} events`);
+  if (lines.length > MAX_LOG_EVENTS) return refusal(`the log holds more than ${thousands(MAX_LOG_EVENTS)} events`);
   yield 0.5;
   const runs = listEvents(lines);
-  if (runs.length === 0) return refused('the lists begin as vector clocks, but do not go on as such');
+  if (runs.length === 0) return refusal('the lists begin as vector clocks, but do not go on as such');
   if (runs.length > MAX_LOG_EXECUTIONS)
-    return refused(`the log holds more than ${thousands(MAX_LOG_EXECUTIONS)} executions`);
+    return refusal(`the log holds more than ${thousands(MAX_LOG_EXECUTIONS)} executions`);
   yield 0.8;
   const [broken] = runs.flatMap((run) => brokenRule(run) ?? []);
   if (broken !== undefined) return fail([broken]);
@@ -76,12 +78,4 @@ function namer(run: readonly ListEvent[]): (event: ListEvent) => Pick<MatchedEve
     );
     return { clock: JSON.stringify(Object.fromEntries(entries)), fields: { clock: `[${clock.join(', ')}]` } };
   };
-}
-
-function irregular(lines: readonly number[]): Irregular {
-  return { count: lines.length, first: lines.reduce((first, line) => Math.min(first, line), lines[0] ?? 0) };
-}
-
-function refused(message: string): Result<never> {
-  return fail([{ path: '', message }]);
 }

@@ -1,4 +1,5 @@
 /** Puts the sections of several files together. */
+import { keptIn } from '../../../core/base/memoize.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Finder } from './find.ts';
 import { fileNames, hostsOf } from './hosts.ts';
@@ -20,9 +21,7 @@ export function groupSections(files: readonly (readonly Section[])[], paths: rea
     for (const section of sections) {
       seen.set(section.label, (seen.get(section.label) ?? 0) + 1);
       const key = `${seen.get(section.label)} ${section.label}`;
-      const group = groups.get(key) ?? [];
-      group.push(section);
-      groups.set(key, group);
+      keptIn(groups, key, () => []).push(section);
     }
   }
   return [...groups.values()];

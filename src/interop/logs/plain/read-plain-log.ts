@@ -1,8 +1,10 @@
 /** Reads logs without vector clocks: guesses rules, adds the user's, and applies them to every line. */
+
 import type { Pieces } from '../../../core/base/pieces.ts';
-import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { ok, type Result } from '../../../core/base/result.ts';
 import { thousands } from '../../../core/base/words.ts';
 import { MAX_LOG_EXECUTIONS, MAX_LOG_HOSTS } from '../imported-log.ts';
+import { refusal, reporting } from '../reading.ts';
 import { finderOf } from './find.ts';
 import { guessRules, soleMember } from './guess.ts';
 import { hostsOf, settleHosts, sortedHosts } from './hosts.ts';
@@ -115,21 +117,6 @@ function columnsOf(
   };
 }
 
-function* reporting<Step, Value>(
-  work: Generator<Step, Value>,
-  progress: (step: Step, slice: number) => number,
-): Generator<number, Value> {
-  for (let slice = 0; ; slice += 1) {
-    const step = work.next();
-    if (step.done === true) return step.value;
-    yield progress(step.value, slice);
-  }
-}
-
 function tooMany(things: string, most: number): Result<never> {
   return refusal(`the log has too many ${things}: at most ${thousands(most)} are read`);
-}
-
-function refusal(message: string): Result<never> {
-  return fail([{ path: '', message }]);
 }

@@ -17,8 +17,8 @@ export function checkOut(file: string, bin: string): void {
   try {
     const old = statSync(file, { throwIfNoEntry: false });
     const program = statSync(bin, { throwIfNoEntry: false });
+    if (old?.isFile() && old.ino === program?.ino && old.dev === program.dev) throw new Error('it is your program');
     checkWritable(file);
-    if (old !== undefined && old.ino === program?.ino && old.dev === program.dev) throw new Error('it is your program');
   } catch (error) {
     throw new OptionError('out', `out: ${file} cannot be written: ${messageOf(error)}`);
   }
