@@ -17,6 +17,6 @@ describe('arrows', () => {
     expect(arrows.lines).toHaveLength(8);
   });
   it('mark a loss with two crossing strokes', () => {
-    expect(crossPath([10, 20], 4)).toBe('M10,20m-4,-4l8,8m0,-8l-8,8');
+    expect(crossPath([10, 20], 4)).toBe('M6,16L14,24M6,24L14,16');
   });
 });

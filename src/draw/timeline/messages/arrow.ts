@@ -53,7 +53,13 @@ export function headPath(heads: readonly number[], closed: boolean): string {
 
 /** SVG path of × symbols with arms of `arm` px around the points x, y. */
 export function crossPath(points: readonly number[], arm: number): string {
-  return stampPath(points, `m${-arm},${-arm}l${2 * arm},${2 * arm}m0,${-2 * arm}l${-2 * arm},${2 * arm}`);
+  let path = '';
+  for (let at = 0; at < points.length; at += 2) {
+    const x = points[at] ?? 0;
+    const y = points[at + 1] ?? 0;
+    path += `M${round(x - arm)},${round(y - arm)}L${round(x + arm)},${round(y + arm)}M${round(x - arm)},${round(y + arm)}L${round(x + arm)},${round(y - arm)}`;
+  }
+  return path;
 }
 
 /** SVG path of discs around the points x, y. */
