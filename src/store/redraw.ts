@@ -20,7 +20,7 @@ import {
   strokesOf,
   strokesOfEvent,
   type TracedStroke,
-  triggerOf,
+  triggerLineOf,
 } from '../core/sim/strokes/strokes.ts';
 import { cutPaths, withCuts } from '../story/drawn/cut-paths.ts';
 import { withBar } from './bars.ts';
@@ -157,7 +157,7 @@ function readdressed(run: Simulation, lines: Lines): Lines {
 function sendsByOrigin(trace: Trace, oldIndex: (index: number) => number | undefined) {
   const sends = new Map<string, { readonly message: Address; readonly at: number }>();
   for (let id = trace.next('send', 0); id < trace.length; id = trace.next('send', id + 1)) {
-    const line = triggerOf(trace, id);
+    const line = triggerLineOf(trace, id);
     const at = trace.at(id);
     sends.set(line < 0 ? `${trace.lane(id)}@${at}` : `line ${oldIndex(line)}`, { message: trace.address(id), at });
   }

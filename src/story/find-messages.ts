@@ -22,7 +22,7 @@ export function findMessages(trace: Trace, query: MessageQuery, kind: 'send' | '
   const byLink = new Map<string, EventId>();
   for (let id = trace.length - 1; id >= Math.max(0, trace.length - MAX_LOOK_BACK) && trace.at(id) >= since; id -= 1) {
     if (trace.kind(id) !== kind || !isAmong(trace.word(id), query.type)) continue;
-    const send = kind === 'send' ? id : triggerOf(trace, id);
+    const send = kind === 'send' ? id : triggeringMessage(trace, id);
     if (send === undefined || trace.at(send) < since || trace.at(send) > until) continue;
     const { from, to } = endsOf(trace, send);
     const link = `${from} ${to}`;
@@ -34,7 +34,7 @@ export function findMessages(trace: Trace, query: MessageQuery, kind: 'send' | '
 }
 
 /** The message whose arrival or loss led directly to the event. */
-export function triggerOf(trace: Trace, event: EventId): EventId | undefined {
+export function triggeringMessage(trace: Trace, event: EventId): EventId | undefined {
   const handler = handlerOf(trace, event);
   if (handler < 0 || (trace.kind(handler) !== 'receive' && trace.kind(handler) !== 'lost')) return undefined;
   const send = trace.cause(handler);

@@ -11,7 +11,7 @@ import { extentOf } from '../../src/draw/timeline/axes/plane.ts';
 import { xOf } from '../../src/draw/timeline/axes/scale.ts';
 import { drawFolds } from '../../src/draw/timeline/excerpt/folds.ts';
 import { arrowEnds } from '../../src/draw/timeline/messages/arrow-ends.ts';
-import { hasArrived, triggerOf } from '../../src/story/find-messages.ts';
+import { hasArrived, triggeringMessage } from '../../src/story/find-messages.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -120,7 +120,7 @@ function repliesAlone({ laneArea }) {
   const arrows = arrowsOf(laneArea);
   return [...arrows].flatMap((send) => {
     const { direction } = protocol.messages.find(({ type }) => type === trace.word(send)) ?? {};
-    const request = direction === 'reply' ? triggerOf(trace, send) : undefined;
+    const request = direction === 'reply' ? triggeringMessage(trace, send) : undefined;
     const isDue = request !== undefined && trace.from(request) !== trace.to(request);
     return isDue && trace.at(send) >= scale.window.from && !arrows.has(request)
       ? [`${trace.address(send)} has no request`]

@@ -6,6 +6,7 @@ import { msText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { answerLines, baselineLines } from '../../media/answer-text.ts';
 import type { Answer } from '../../story/answer/answer.ts';
+import { aboutOf } from '../../story/moments/about.ts';
 import { focusOf } from '../../story/moments/focus.ts';
 import { requestRows } from '../../story/moments/history.ts';
 import type { Moment } from '../../story/moments/moment.ts';
@@ -31,7 +32,8 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
     const moment = present(all[index], 'moment');
     const colour = index === moments.length - 1 ? ` (${outcome.doubt ?? outcome.result})` : '';
     const repeats = moment.repeats?.length ? ` (and ${moment.repeats.length} more like it)` : '';
-    const below = [text, withFocus && focusText(run, moment)].flatMap((line) => (line ? `   ${line}` : []));
+    const details = withFocus ? [focusText(run, moment), aboutText(run, moment)] : [];
+    const below = [text, ...details].flatMap((line) => (line ? `   ${line}` : []));
     return { at, lines: [`${index + 1}. ${msText(at)}: ${title}${repeats}${colour}`, ...below] };
   });
   // The history also has the requests that are no moments.
@@ -62,6 +64,11 @@ function mapLines(run: Simulation, { text, note, rows }: FaultMap): readonly str
     ),
   ]);
   return [text, ...table, note];
+}
+
+function aboutText(run: Simulation, moment: Moment): string {
+  const { processes, values } = aboutOf(run, moment);
+  return processes.length + values.length === 0 ? '' : `about ${[...processes, ...values].join(', ')}`;
 }
 
 /** `*` marks the key moment, and `!` the key message. */

@@ -6,7 +6,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
-import { endsOf, findMessages, hasArrived, sendsOf, triggerOf } from '../find-messages.ts';
+import { endsOf, findMessages, hasArrived, sendsOf, triggeringMessage } from '../find-messages.ts';
 import { isHidden, type Visibility, visibilityIn } from '../marks/visibility.ts';
 import { isRoutine } from '../notable.ts';
 import { lossBefore, marksOfHits, toldHits } from './fault-messages.ts';
@@ -120,7 +120,7 @@ function chooseSteps(trace: Trace, spec: FocusSpec, { chain, counted, missing, e
   const also = (spec.also ?? []).map((query) => findMessages(trace, query));
   let steps = [counted, missing, spec.sends ?? [], ...also, ...effects].reduce(withStep, []);
   // The requests of a quorum share a step, as its replies do.
-  const requests = counted.flatMap((reply) => triggerOf(trace, reply) ?? []);
+  const requests = counted.flatMap((reply) => triggeringMessage(trace, reply) ?? []);
   for (const send of chain) {
     const parallel = siblingsOf(trace, send).filter((one) => requests.includes(one));
     const longer = withStep(steps, [send, ...parallel]);
@@ -199,11 +199,11 @@ function withStep(steps: readonly Step[], step: Step): readonly Step[] {
 function chainOf(run: Run, event: EventId, length: number | undefined): readonly EventId[] {
   const { trace } = run;
   const chain: EventId[] = [];
-  let send = triggerOf(trace, event);
+  let send = triggeringMessage(trace, event);
   while (send !== undefined && chain.length < (length ?? MAX_STEPS)) {
     if (length === undefined && chain.length > 0 && isRoutine(run, send)) break;
     if (trace.from(send) !== trace.to(send)) chain.push(send);
-    send = triggerOf(trace, send);
+    send = triggeringMessage(trace, send);
   }
   return chain;
 }

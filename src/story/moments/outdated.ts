@@ -3,7 +3,7 @@
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { triggerOf } from '../find-messages.ts';
+import { triggeringMessage } from '../find-messages.ts';
 import { latestMarked } from '../marks/marked-moments.ts';
 import { isNotable } from '../notable.ts';
 import { focusOf } from './focus.ts';
@@ -20,7 +20,7 @@ export function isOutdated(run: Pick<Simulation, 'protocol' | 'trace'>, moment: 
   if (end - first > MAX_READ) return true;
   for (let event = first; event < end; event += 1) {
     if (!isNotable(run, event)) continue;
-    const send = triggerOf(trace, event);
+    const send = triggeringMessage(trace, event);
     if (send === undefined || trace.at(send) !== moment.at) return true;
   }
   return false;

@@ -8,7 +8,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Need } from '../../core/sim/protocol/tolerance.ts';
-import { endsOf, handlerOf, sendsOf, triggerOf } from '../find-messages.ts';
+import { endsOf, handlerOf, sendsOf, triggeringMessage } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
 import { captionOf } from '../path/message-words.ts';
 
@@ -29,7 +29,7 @@ export function tellMadeUp(
 
 /** The message is a request to many, or an answer to one, and enough other answers of one type arrive before it. */
 function tellOthers(trace: Trace, send: EventId, { among, count, by = among, noun, rule }: Need): Words | undefined {
-  const trigger = triggerOf(trace, send);
+  const trigger = triggeringMessage(trace, send);
   const roundOf = (request: EventId) => sendsOf(trace, request).filter((id) => trace.word(id) === trace.word(request));
   const isAnswer = roundOf(send).length === 1 && trigger !== undefined && trace.from(trigger) === trace.to(send);
   const request = isAnswer ? trigger : send;
@@ -37,7 +37,7 @@ function tellOthers(trace: Trace, send: EventId, { among, count, by = among, nou
   if (!by.includes(asker) || !among.includes(to)) return undefined;
   const others = roundOf(request).filter((id) => id !== request && among.includes(endsOf(trace, id).to));
   const answers = eventsOfKind(trace.prefix(arrivalsOf(trace, send)[0] ?? trace.length), 'receive').filter(
-    (id) => trace.to(id) === trace.from(request) && others.includes(triggerOf(trace, trace.cause(id)) ?? -1),
+    (id) => trace.to(id) === trace.from(request) && others.includes(triggeringMessage(trace, trace.cause(id)) ?? -1),
   );
   const isPeer = among.includes(asker);
   const heard = new Set(answers.map((id) => trace.from(id))).size + Number(isPeer);
@@ -66,7 +66,7 @@ export function tellRepeat(run: Simulation, send: EventId, since = 0): Words | u
   );
   if (arrival === undefined) return undefined;
   const { from, to } = endsOf(trace, arrival);
-  const request = triggerOf(trace, trace.cause(arrival));
+  const request = triggeringMessage(trace, trace.cause(arrival));
   if (request !== undefined && trace.from(request) === trace.to(arrival) && !isRoutine(run, request))
     return strings.asksAgain(to, captionOf(run, request), captionOf(run, send), timeText(trace.at(arrival)));
   const tell = isRegular ? strings.nextArrives : strings.sendsAgain;

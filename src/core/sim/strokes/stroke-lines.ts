@@ -4,7 +4,7 @@ import { linesOfLabel } from '../../model/mark.ts';
 import type { Fault, Scenario } from '../../model/scenario.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { EventId } from '../../model/trace/trace-event.ts';
-import { triggerOf } from './strokes.ts';
+import { triggerLineOf } from './strokes.ts';
 
 export type StrokeLine = Extract<Fault, { readonly kind: 'trigger' }>;
 
@@ -20,7 +20,7 @@ export function strokeLine(run: Run, event: EventId): StrokeLine | undefined {
   if (cause < 0) return undefined;
   if (trace.kind(cause) === 'send' || (trace.kind(event) === 'step' && trace.kind(cause) === 'receive'))
     return strokeLine(run, cause);
-  const line = scenario.faults[triggerOf(trace, event)];
+  const line = scenario.faults[triggerLineOf(trace, event)];
   return line?.kind === 'trigger' ? line : undefined;
 }
 

@@ -56,7 +56,7 @@ export function strokesOf({ trace, protocol, scenario }: Run): readonly TracedSt
   for (let timer = trace.next('timer', 0); timer < trace.length; timer = trace.next('timer', timer + 1)) {
     const stamp = stampOf(trace, timer);
     if (stamp === undefined) continue;
-    const fault = triggerOf(trace, timer + 1);
+    const fault = triggerLineOf(trace, timer + 1);
     const line = scenario.faults[fault];
     if (line?.kind !== 'trigger') continue;
     const prompt = promptNamed(promptsOf(protocol, line.process, scenario.processes), line.timer);
@@ -68,7 +68,7 @@ export function strokesOf({ trace, protocol, scenario }: Run): readonly TracedSt
     strokes.set(fault, { fault, from: { process: line.process, at }, to, stamps: { from: stamp }, timer, send });
   }
   for (let id = trace.next('receive', 0); id < trace.length; id = trace.next('receive', id + 1)) {
-    const sent = strokes.get(triggerOf(trace, trace.cause(id)));
+    const sent = strokes.get(triggerLineOf(trace, trace.cause(id)));
     const stamp = stampOf(trace, id);
     if (sent?.to !== undefined && sent.stamps.to === undefined && stamp !== undefined)
       strokes.set(sent.fault, { ...sent, to: { ...sent.to, at: trace.at(id) }, stamps: { ...sent.stamps, to: stamp } });
@@ -96,7 +96,7 @@ export function isSameSpot(a: Spot, b: Spot | undefined): boolean {
 }
 
 /** The index of the `trigger` line that caused a step or a send, or −1. */
-export function triggerOf(trace: Trace, event: EventId): number {
+export function triggerLineOf(trace: Trace, event: EventId): number {
   const timer = trace.cause(event);
   const cause = timer >= 0 && trace.kind(timer) === 'timer' ? trace.cause(timer) : -1;
   return cause >= 0 && trace.kind(cause) === 'fault' ? trace.subject(cause) : -1;

@@ -4,7 +4,7 @@ import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId, TraceEvent } from '../../../core/model/trace/trace-event.ts';
 import type { Badge, Phase, PhaseReader, Send } from '../../../core/scene/phases.ts';
-import { handlerOf, triggerOf } from '../../../story/find-messages.ts';
+import { handlerOf, triggeringMessage } from '../../../story/find-messages.ts';
 
 export interface Band extends Pick<Phase, 'title' | 'round'> {
   readonly index: number;
@@ -89,7 +89,7 @@ function addEffects(reading: Reading, events: readonly TraceEvent[], reader: Pha
     return badge ? { ...badge, event } : [];
   });
   const { title } = badges.find((badge) => badge.title) ?? {};
-  const arrival = reading.arrows.get(triggerOf(reading.trace, id) ?? -1)?.ends.at(-1)?.stop;
+  const arrival = reading.arrows.get(triggeringMessage(reading.trace, id) ?? -1)?.ends.at(-1)?.stop;
   const cause = arrival ?? (title === undefined ? undefined : addTitledStep(reading, process, id, title));
   const starts = events.flatMap((event) => {
     const phase = event.kind === 'send' ? reader.phaseOf(event) : undefined;

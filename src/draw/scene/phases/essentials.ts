@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { PhaseReader } from '../../../core/scene/phases.ts';
-import { triggerOf } from '../../../story/find-messages.ts';
+import { triggeringMessage } from '../../../story/find-messages.ts';
 import { isAtRest, type SceneInput } from '../input/scene-input.ts';
 import { type Band, readBands } from './bands.ts';
 
@@ -27,7 +27,9 @@ export function essentialBands(
   const past = run.trace.prefix(world.events);
   const all = readBands(past, first, reader, lanes);
   if (all.length <= BRIEF_BANDS) return all;
-  const told = focus.flatMap(({ message }) => (message ? [message.send, triggerOf(run.trace, message.send)] : []));
+  const told = focus.flatMap(({ message }) =>
+    message ? [message.send, triggeringMessage(run.trace, message.send)] : [],
+  );
   const isNeeded = ({ title, arrows }: Band) =>
     arrows.some(
       ({ send, start, ends }) =>

@@ -8,7 +8,7 @@ import { payloadOf } from '../../../core/model/trace/payload.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { handlerOf, triggerOf } from '../../../story/find-messages.ts';
+import { handlerOf, triggeringMessage } from '../../../story/find-messages.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { labelledSteps } from '../labels/step-labels.ts';
@@ -87,7 +87,7 @@ export class Exchanges {
 
   of(trace: Trace, event: EventId): Exchange | undefined {
     const own = this.byEvent.get(event) ?? this.byEvent.get(handlerOf(trace, event));
-    return own ?? this.byEvent.get(triggerOf(trace, event) ?? Number.NaN);
+    return own ?? this.byEvent.get(triggeringMessage(trace, event) ?? Number.NaN);
   }
 
   /** Those that are under way at some time of `span`. */

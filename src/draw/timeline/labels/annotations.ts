@@ -7,7 +7,7 @@ import { stampOf } from '../../../core/model/trace/logical-clock.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import { strokeWords } from '../../../core/sim/strokes/stroke-lines.ts';
-import { triggerOf } from '../../../story/find-messages.ts';
+import { triggeringMessage } from '../../../story/find-messages.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
 import type { Hue } from '../../colors.ts';
 import { hiddenLabels, type Markable, withoutHiddenLabels } from '../../marks/markable.ts';
@@ -148,7 +148,7 @@ function asLaneNote({ trace, protocol, rows }: AnnotationInput, { event, words, 
 
 /** Whether the message that an event has received is drawn, but not lit. */
 function hasPlainArrow({ trace, excerpt, spotlight }: AnnotationInput, event: EventId): boolean {
-  const send = triggerOf(trace, event) ?? -1;
+  const send = triggeringMessage(trace, event) ?? -1;
   return !isLit(spotlight, send) && (excerpt?.flights.some((one) => one.send === send) ?? true);
 }
 

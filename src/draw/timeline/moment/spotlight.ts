@@ -11,7 +11,7 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import { fateOf, handlerOf, sendsOf, triggerOf } from '../../../story/find-messages.ts';
+import { fateOf, handlerOf, sendsOf, triggeringMessage } from '../../../story/find-messages.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
 import { type About, aboutOf, withoutStaleValues } from '../../../story/moments/about.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../../story/moments/focus.ts';
@@ -181,7 +181,7 @@ function silenceOf(run: Simulation, silence: Silence, { at, focus }: Moment): Sp
   const awaited = arrivals.findLast((id) => trace.word(id) === focus?.missing?.type);
   const heardAt = trace.at(awaited ?? arrivals.at(-1) ?? first);
   const since = Math.max(heardAt, ANY_LENGTH.test(words) ? (focus?.missing?.since ?? 0) : 0);
-  const last = awaited === undefined ? undefined : triggerOf(trace, awaited);
+  const last = awaited === undefined ? undefined : triggeringMessage(trace, awaited);
   return { from, to, since, last, words: withNames(run, words.replace(ANY_LENGTH, roundedLength(at - since))) };
 }
 

@@ -20,7 +20,7 @@ export const command: Command = {
     before: { value: 'SCENARIO', help: 'compare with this run, instead of the run without faults' },
     map: { value: 'FAULT', help: `add what one more fault would do at each time: ${MAP_FAULTS.join(', ')}` },
     json: { help: 'print the moments, the outcome and the effects as JSON' },
-    focus: { help: 'add the weight and the messages of each moment, for authors of protocols' },
+    focus: { help: 'add the weight, the messages and the data of each moment, for authors of protocols' },
   },
   async run({ positionals, values }) {
     if (values.json === true && values.before !== undefined)

@@ -1,6 +1,6 @@
 /** Finds the segments that a sentence speaks of. */
 import type { EventId, MessageQuery, ProcessId, Trace } from '../../../core/sim/define.ts';
-import { fateOf, findMessages, triggerOf } from '../../../story/find-messages.ts';
+import { fateOf, findMessages, triggeringMessage } from '../../../story/find-messages.ts';
 import { lastReceived, messageAt, stepsIn } from '../algorithm/messages.ts';
 import type { Segment } from '../algorithm/segment.ts';
 import type { TcpContext } from '../algorithm/state.ts';
@@ -35,8 +35,8 @@ export function lastAcks(trace: Trace, process: ProcessId, count: number): reado
 /** Whether the event handles a segment that was sent before the SYN of the connection that its process is in. */
 export function isOfOldConnection(trace: Trace, event: EventId): boolean {
   const [met] = stepsIn('meet', trace, { process: trace.lanes[trace.lane(event)] ?? '', events: event, latest: 1 });
-  const syn = met && triggerOf(trace, met.id);
+  const syn = met && triggeringMessage(trace, met.id);
   if (syn === undefined) return false;
   const [opened] = stepsIn('open', trace, { process: trace.lanes[trace.lane(syn)] ?? '', events: syn, latest: 1 });
-  return (triggerOf(trace, event) ?? Infinity) < (opened?.id ?? 0);
+  return (triggeringMessage(trace, event) ?? Infinity) < (opened?.id ?? 0);
 }

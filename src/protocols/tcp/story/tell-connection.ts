@@ -11,7 +11,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { triggerOf } from '../../../story/find-messages.ts';
+import { triggeringMessage } from '../../../story/find-messages.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
@@ -71,7 +71,7 @@ function ofData({ who, event, past, scenario, departed, detail: { from, to } }: 
 
 /** The two things that TIME-WAIT is for. */
 function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling | undefined {
-  const trigger = triggerOf(past, event.id);
+  const trigger = triggeringMessage(past, event.id);
   if (trigger === undefined) return undefined;
   const peer = peerOf(scenario, who) ?? who;
   const exchange = `${past.word(trigger)} ${event.type}`;

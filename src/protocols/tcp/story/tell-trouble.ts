@@ -11,7 +11,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { triggerOf } from '../../../story/find-messages.ts';
+import { triggeringMessage } from '../../../story/find-messages.ts';
 import { acknowledgesSyn, resetCounts } from '../algorithm/handle-segment.ts';
 import { quietTime } from '../algorithm/lifecycle.ts';
 import { bytes, messageAt, stepsIn } from '../algorithm/messages.ts';
@@ -41,7 +41,7 @@ export function ofAbort(at: WithReason): Telling {
 function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling | undefined {
   const peer = peerOf(scenario, who) ?? who;
   const [met] = stepsIn('meet', past, { process: who, latest: 1 });
-  const untilReset = past.prefix(triggerOf(past, event.id) ?? 0);
+  const untilReset = past.prefix(triggeringMessage(past, event.id) ?? 0);
   if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
   const text = say`${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with <fault>RST, a reset</fault>, so ${who} aborts it too.`;
   return {
