@@ -1,6 +1,6 @@
 /** Green means promised: finds why a run without damage is not green (docs/effects.md). */
 
-import type { Words } from '#say';
+import { asSaid, type Words } from '#say';
 import * as strings from '#strings/answer.ts';
 import { noProof } from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
@@ -31,7 +31,7 @@ export function doubtAbout(run: Simulation, told: OutcomeTelling | undefined): D
   const undone = tellUndone(run);
   if (undone !== undefined) return { kind: 'undone', text: undone };
   const risk = riskOf(run, told);
-  return risk && { kind: 'lucky', risk, text: joined([risk.text !== noProof && strings.wasLucky, risk.text]) };
+  return risk && { kind: 'lucky', risk, text: joined([risk.text !== noProof && asSaid(strings.wasLucky), risk.text]) };
 }
 
 /** For a run without damage: why nothing promises that. */

@@ -43,7 +43,9 @@ it.each([
     '@350ms wipe B1; @350ms wipe B2',
   ],
 ])('%s is lucky: %s', (lines, words, fault) => {
-  expect(outcomeOf(runOf(lines))).toMatchObject({ doubt: 'lucky', risk: { text: expect.stringContaining(words) } });
+  const { doubt, risk } = outcomeOf(runOf(lines));
+  expect(doubt).toBe('lucky');
+  expect(String(risk.text)).toContain(words);
   const unlucky = runOf(`${lines}; ${fault}`);
   expect([matches(unlucky, 'acknowledged-lost').length, brokenClaims(unlucky)]).toEqual([1, []]);
 });

@@ -59,6 +59,7 @@ it.each([
   ['lamport duration=1s\n@100ms..300ms crash S1\n@200ms trigger S1 timer=toS2', 'never happens'],
 ])('a run is not green if an order is never carried out (%#)', (text, words) => {
   const run = runText(text);
-  expect(outcomeOf(run)).toMatchObject({ result: 'open', doubt: 'undone', brief: expect.stringContaining(words) });
+  expect(outcomeOf(run)).toMatchObject({ result: 'open', doubt: 'undone' });
+  expect(String(outcomeOf(run).brief)).toContain(words);
   expect(explainRun(run).outcome).toMatchObject({ result: 'fine', doubt: 'undone' });
 });
