@@ -25,9 +25,9 @@ export interface RunHistoryProps {
 }
 
 export function RunHistory({ trace, ...props }: RunHistoryProps) {
-  const computed = useTask(trace, (one) => one.readOperations());
+  const computed = useTask([trace], () => trace.readOperations()).last;
   // Never show a stale result from another run.
-  const isThis = computed !== undefined && (computed.input === trace || trace.continues(computed.input));
+  const isThis = computed !== undefined && (computed.inputs[0] === trace || trace.continues(computed.inputs[0]));
   return isThis ? <History {...props} latest={computed.value} /> : null;
 }
 

@@ -20,8 +20,8 @@ export function useCheckedPage(
   at: TrueTime,
   earlier: readonly EarlierWrite[],
 ): CheckedPage & { readonly all: typeof latest } {
-  const { input: operations = latest, value: verdict } =
-    useTask(latest, (one) => checking(one, earlier), { finishFirst: () => true }) ?? {};
+  const { last } = useTask([latest], () => checking(latest, earlier), { finishFirst: () => true });
+  const operations = last?.inputs[0] ?? latest;
   const isInWorker = isHeavy(operations);
   const first = pageAround(
     operations.findLastIndex(({ invoke }) => invoke <= at),
@@ -41,7 +41,7 @@ export function useCheckedPage(
   useEffect(() => {
     checker?.page(first).then((page) => page && setAnswer({ of: checker.operations, page }));
   }, [checker, first]);
-  return { all: operations, first, verdict, ...(answer?.of === operations && answer.page) };
+  return { all: operations, first, verdict: last?.value, ...(answer?.of === operations && answer.page) };
 }
 
 function* checking(

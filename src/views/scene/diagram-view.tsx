@@ -1,5 +1,5 @@
 /** A diagram on the page. It grows with its room, and scrolls where that is too small. */
-import { type MouseEvent, useMemo, useRef } from 'react';
+import { type MouseEvent, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import { type Diagram, diagramDrawer } from '../../draw/diagram/diagram.ts';
@@ -21,12 +21,11 @@ export function DiagramView({ diagram, ...props }: FigureProps & { readonly diag
   const { protocol, scenario, onSelect, onOpen } = props;
   const box = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(box) ?? {};
-  const input = useMemo(() => ({ diagram, protocol, scenario }), [diagram, protocol, scenario]);
-  const task = useTask(input, (run) => diagramDrawer(diagram, run));
+  const draw = useTask([diagram, protocol, scenario], () => diagramDrawer(diagram, { protocol, scenario })).value;
   const scale =
     width < NARROW.width ? NARROW.scale : clamp(Math.min(width / ENOUGH.width, height / ENOUGH.height), 1, MAX_SCALE);
   const view = { ...props, width: Math.floor(width / scale), height: Math.floor(height / scale), isLive: true };
-  const picture = task?.input === input && width > 0 ? task.value(view) : undefined;
+  const picture = width > 0 ? draw?.(view) : undefined;
   const press = (target: Target, { currentTarget }: MouseEvent) => {
     onSelect(target);
     if (target.kind === 'process') onOpen(target, currentTarget.getBoundingClientRect());

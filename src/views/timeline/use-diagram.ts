@@ -121,13 +121,11 @@ function usePeriods({ trace, protocol, scenario }: TimelineProps): Periods | und
     const { periods } = protocol;
     return periods && followScan(() => periods(scenario));
   }, [protocol, scenario]);
-  const input = useMemo(() => follow && { follow, trace }, [follow, trace]);
-  return useTask(input, function* () {
-    if (follow === undefined) return undefined;
+  return useTask(follow && [follow, trace], function* (follow) {
     while (follow(trace, trace.length, () => timeLeft() > 0).isBehind) yield;
     return {
       all: follow(trace, trace.length, () => false).result,
       named: namedRun(protocol, trace.lanes, scenario),
     };
-  })?.value;
+  }).last?.value;
 }

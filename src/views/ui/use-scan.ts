@@ -17,8 +17,7 @@ export function useScan<Settings extends readonly unknown[], Result>(
 ): Result {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a result for other lanes must not be shown
   const follow = useMemo(() => followScan(() => begin(...settings)), [begin, trace.lanes.join(), ...settings]);
-  const input = useMemo(() => ({ follow, trace, events }), [follow, trace, events]);
-  useTask(input, function* () {
+  useTask([follow, trace, events], function* () {
     while (follow(trace, events, () => timeLeft() > 0).isBehind) yield;
   });
   return follow(trace, events, () => false).result;

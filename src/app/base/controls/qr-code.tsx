@@ -9,7 +9,7 @@ export const MAX_QR_CHARACTERS = 1200;
 
 export function QrCode({ text }: { readonly text: string }) {
   // On a slow machine encoding takes a tenth of a second, so the dialog around the code is painted first.
-  const { size, dark } = useTask(text, drawingOf, { priority: 'low' })?.value ?? NOTHING;
+  const { size, dark } = useTask([text], drawingOf, { priority: 'low' }).last?.value ?? NOTHING;
   return (
     <svg
       viewBox={`0 0 ${size} ${size}`}

@@ -1,6 +1,5 @@
 /** Latency, throughput and message counts of two runs: a table and two charts. */
 
-import { useMemo } from 'react';
 import * as strings from '#strings/compare.ts';
 import { inMs } from '../../../core/base/words.ts';
 import type { XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
@@ -39,9 +38,8 @@ const ROWS: readonly (readonly [name: string, value: (figures: RunFigures) => st
 export function ComparedFigures({ store }: { readonly store: SideBySideStore }) {
   const { simulation: left, cursor } = useSnapshot(store, 'left');
   const right = useSnapshot(store, 'right').simulation;
-  const wanted = useMemo(() => [left, right] as const, [left, right]);
-  const computed = useTask(wanted, measure, { finishFirst: haveOnlyGrown });
-  if (computed === undefined || !haveOnlyGrown(computed.input, wanted)) return null;
+  const computed = useTask([left, right], measure, { finishFirst: haveOnlyGrown }).last;
+  if (computed === undefined || !haveOnlyGrown(computed.inputs, [left, right])) return null;
   const { figures, answers, flow, slowest } = computed.value;
   const duration = durationOf({ left, right });
   if (figures.every(({ writes, reads }) => writes.asked + reads.asked === 0))
@@ -77,7 +75,7 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
           answers.map((dots) => ({ dots, stems: true })),
         )}
       />
-      <Measures figures={figures} names={names} whole={computed.input.every(({ status }) => status === 'finished')} />
+      <Measures figures={figures} names={names} whole={computed.inputs.every(({ status }) => status === 'finished')} />
       <h3>{strings.throughput}</h3>
       <XyChartView
         onSeek={onSeek}
@@ -99,7 +97,7 @@ function haveOnlyGrown(before: Both, now: Both): boolean {
   return isSameScenario(before[0].scenario, now[0].scenario) && isSameScenario(before[1].scenario, now[1].scenario);
 }
 
-function* measure([left, right]: Both) {
+function* measure(left: Simulation, right: Simulation) {
   const figures = [yield* runFigures(left.trace), yield* runFigures(right.trace)] as const;
   const longest = ({ writes }: RunFigures) => writes.points.reduce((most, [, took]) => Math.max(most, took), 1000);
   const corner = [durationOf({ left, right }), Math.max(...figures.map(longest))] as const;

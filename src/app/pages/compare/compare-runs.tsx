@@ -82,12 +82,10 @@ function useSide(store: SideBySideStore, side: SideName) {
 
 function Scene({ side, simulation, cursor, ...props }: ReturnType<typeof useSide>) {
   const world = useMemo(() => worldAt(simulation, cursor), [simulation, cursor]);
-  const told = useTask(isAtEnd(simulation, cursor) && simulation, () => outcomeAt(simulation, cursor), {
+  const outcome = useTask(isAtEnd(simulation, cursor) && [simulation], () => outcomeAt(simulation, cursor), {
     priority: 'low',
-  });
-  const outcome = told?.input === simulation ? told.value : undefined;
-  const input = useMemo(() => ({ world, outcome }), [world, outcome]);
-  const moment = useTask(input, () => momentShownAt(simulation, cursor, outcome))?.value;
+  }).value;
+  const moment = useTask([world, outcome], () => momentShownAt(simulation, cursor, outcome)).last?.value;
   const reducedMotion = usePrefersReducedMotion();
   const figure = figureTitles(simulation.protocol).find(({ id }) => isScene(simulation.protocol, id))?.id;
   const name = strings.stageOfTheRun(RUN_NAMES[side]);

@@ -76,8 +76,7 @@ export function RunCard({ store, side, children }: RunCardProps) {
 
 function Ending({ store, side }: Omit<RunCardProps, 'children'>) {
   const run = useStore(store, (state) => state[side]);
-  const found = useTask(run, findOutcome, { priority: 'low' });
-  const outcome = found?.input === run ? found.value : undefined;
+  const outcome = useTask([run], findOutcome, { priority: 'low' }).value;
   return (
     <p className={`${outcomeStyles.ending} ${styles.ending}`} data-result={outcome?.result}>
       {outcome && (

@@ -5,7 +5,6 @@ import { useStore } from 'zustand';
 import * as diagramStrings from '#strings/practice-diagram.ts';
 import * as strings from '#strings/practice-page.ts';
 import { present } from '../../../core/base/assert.ts';
-import type { Pieces } from '../../../core/base/pieces.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { type Homework, homeworkAddress } from '../../../teach/practice/addresses.ts';
 import { gradeAnswer, homeworkQuestions } from '../../../teach/practice/homework.ts';
@@ -162,12 +161,9 @@ function Questions({ topics, homework, record, latest, onAnswer }: QuestionsProp
 
 /** undefined while it is drawn. The next question is drawn while the student works on this one. */
 function useQuestion(questions: QuestionSet, place: number, next: number): Question | undefined {
-  function* draw(one: number): Pieces<Question | undefined> {
-    return one === END ? undefined : yield* questions.at(one);
-  }
-  const shown = useTask(place, draw, { priority: 'urgent' });
-  const question = shown?.input === place ? shown.value : undefined;
-  useTask(question === undefined ? END : next, draw);
+  const draw = (one: number) => questions.at(one);
+  const question = useTask(place !== END && [place], draw, { priority: 'urgent' }).value;
+  useTask(question !== undefined && next !== END && [next], draw);
   return question;
 }
 

@@ -64,13 +64,12 @@ export function RoundPage(props: RoundProps) {
   const [drawn, setDrawn] = useState(() => beginDraw(topic, first ?? choose()));
   // It is drawn while the student reads the explanation. "Another one" goes on from there, urgently.
   const [next, setNext] = useState<Draw>();
-  const shown = useTask<Draw | undefined, Question | undefined>(drawn, questionOf, { priority: 'urgent' });
-  useTask(next === drawn ? undefined : next, questionOf);
+  const question = useTask([drawn], drawn.goOn, { priority: 'urgent' }).value;
+  useTask(next !== undefined && next !== drawn && [next], (one) => one.goOn());
   const address = questionAddress(id, drawn, only !== undefined);
   const [answered, setAnswered] = useState<Answered | undefined>(history.state?.answered);
   useEffect(() => replaceAddress(address, answered && { answered }), [address, answered]);
 
-  const question = shown?.input === drawn ? shown.value : undefined;
   const key = questionAddress(id, drawn, false);
   const answer = (given: string) => {
     setAnswered({ question: key, given });
@@ -121,10 +120,6 @@ function beginDraw({ protocol, kinds }: PracticeTopic, drawn: Drawn): Draw {
     return step.value;
   }
   return { ...drawn, goOn };
-}
-
-function* questionOf(draw: Draw | undefined): Pieces<Question | undefined> {
-  return draw && (yield* draw.goOn());
 }
 
 /** A mixed round stays among the short kinds if it begins with one, so that a reload does not change its group. */

@@ -185,9 +185,9 @@ function Worksheet({ topics, homework }: { readonly topics: readonly PracticeTop
   const frame = useRef<HTMLIFrameElement>(null);
   const [variants, setVariants] = useState(homework.diagram ? 1 : 2);
   const [hasKey, setHasKey] = useState(true);
-  const options = useMemo(() => ({ ...homework, variants, hasKey }), [homework, variants, hasKey]);
-  const drawn = useTask(options, (one) => worksheet(present(askedTopics(topics, one), 'kind'), one));
-  const page = drawn?.input === options ? drawn.value : undefined;
+  const { value: page, last } = useTask([homework, variants, hasKey], () =>
+    worksheet(present(askedTopics(topics, homework), 'kind'), { ...homework, variants, hasKey }),
+  );
   const saveIt = () => save(`${homeworkName(homework, '-')}.html`, page ?? '', 'text/html');
   return (
     <section className={`${controls.card} ${styles.question}`}>
@@ -207,7 +207,7 @@ function Worksheet({ topics, homework }: { readonly topics: readonly PracticeTop
         </Button>
         <span role="status">{!page && strings.drawingSheets}</span>
       </div>
-      <iframe ref={frame} className={styles.preview} title={strings.worksheet} srcDoc={drawn?.value} />
+      <iframe ref={frame} className={styles.preview} title={strings.worksheet} srcDoc={last?.value} />
     </section>
   );
 }

@@ -1,5 +1,5 @@
 /** One picture of a run, drawn for the room that it has. */
-import { useMemo, useRef } from 'react';
+import { useRef } from 'react';
 import type { Size } from '../../../core/base/geometry.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
@@ -15,8 +15,7 @@ import styles from './idea-page.module.css';
 export function RunStill({ run }: { readonly run: LoadedRun | undefined }) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const input = useMemo(() => ({ run, size }), [run, size]);
-  const drawing = useTask(input, draw)?.value;
+  const drawing = useTask(run && size && size.width > 0 && [run, size], draw).last?.value;
   return (
     <div ref={frame} className={styles.still} aria-busy={drawing === undefined}>
       {drawing && (
@@ -28,7 +27,6 @@ export function RunStill({ run }: { readonly run: LoadedRun | undefined }) {
   );
 }
 
-function* draw({ run, size }: { run: LoadedRun | undefined; size: Size | undefined }): Pieces<Drawing | undefined> {
-  if (run === undefined || size === undefined || size.width === 0) return undefined;
+function* draw(run: LoadedRun, size: Size): Pieces<Drawing | undefined> {
   return yield* ideaPicture(run, yield* toEnd(begin(run.scenario, run.protocol)), size);
 }

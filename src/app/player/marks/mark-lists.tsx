@@ -71,7 +71,7 @@ export function LostMarks({ run, moment }: ListProps) {
 }
 
 function Mistake({ mark, run }: { readonly mark: Mark; readonly run: Simulation }) {
-  return <InputWarning text={useTask(run, () => mistakeIn(mark, run))?.value} />;
+  return <InputWarning text={useTask([mark, run], mistakeIn).last?.value} />;
 }
 
 function DeleteButton({ mark, what }: { readonly mark: Mark; readonly what: string }) {

@@ -18,9 +18,7 @@ export function ClosingCard({ figure }: { readonly figure: string | undefined })
   const run = useSimulation();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const input = useMemo(() => ({ run, figure }), [run, figure]);
-  const told = useTask(input, (one) => tellClosing(one.run, one.figure));
-  const closing = told?.input === input ? told.value : undefined;
+  const closing = useTask([run, figure], tellClosing).value;
   const slide = useMemo(() => closing && size && closingSlide(closing, size), [closing, size]);
   useEffect(leaveWhenPointedAt, []);
   const button = (panel: Box, words: string, act: () => void) => {

@@ -46,9 +46,8 @@ export function StillTimeline({ simulation, cursor, ...props }: StillTimelinePro
 
 /** Folds the routine of the chapter around `at`, for a run that is not the session's. */
 export function useFolded(run: Simulation, at: TrueTime): Folding {
-  const wanted = useMemo(() => ({ run, at }), [run, at]);
-  const found = useTask(wanted, () => chapterAt(run, at), { finishFirst: (a, b) => a.run === b.run });
-  const chapter = found?.input.run === run ? found.value : undefined;
+  const { last } = useTask([run, at], chapterAt, { finishFirst: ([running]) => running === run });
+  const chapter = last?.inputs[0] === run ? last.value : undefined;
   return useMemo(() => ({ run, chapter, isHeld: false, glides: false }), [run, chapter]);
 }
 

@@ -1,6 +1,5 @@
 /** Finds where two runs diverge, as a task of the scheduler. */
 
-import { useMemo } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
@@ -19,13 +18,11 @@ const NOT_YET: Comparison = { found: undefined, isFinal: false };
 const LIVE_EVENTS = 20_000;
 
 export function useDivergence(before: Simulation, now: Simulation): Comparison {
-  const wanted = useMemo(() => [before, now] as const, [before, now]);
-  const computed = useTask(wanted, compare);
   // A result for other runs is not returned, because its event ids would be wrong.
-  return computed?.input === wanted ? computed.value : NOT_YET;
+  return useTask([before, now], compare).value ?? NOT_YET;
 }
 
-function* compare([before, now]: readonly [Simulation, Simulation]): Pieces<Comparison> {
+function* compare(before: Simulation, now: Simulation): Pieces<Comparison> {
   const isFinal = before.status !== 'running' && now.status !== 'running';
   if (isSameScenario(before.scenario, now.scenario)) return { found: undefined, isFinal };
   const until = Math.min(before.reached, now.reached);

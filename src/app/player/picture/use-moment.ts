@@ -13,6 +13,7 @@ import { isAfterMoments } from '../../../store/tempo.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
 import { isQuiet, newsAt, statusAt } from '../../../story/moments/status.ts';
+import type { Outcome } from '../../../story/outcome/outcome.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
@@ -64,31 +65,24 @@ export function useMoment(): ShownMoment {
   const status = live?.isStatus ? live : undefined;
   // Nothing is told before time 0.
   const at = status ? -1 : isNumbered || isWaiting ? (live?.at ?? -1) : cursor;
-  const { found, isCurrent } = useShownMoment(simulation, at);
-  const hasTold = useGrown(
-    (before?: boolean) => before === true || (isCurrent && !isWaiting) || found?.value !== undefined,
-  );
+  const { moment, run, isCurrent } = useShownMoment(simulation, at);
+  const hasTold = useGrown((before?: boolean) => before === true || (isCurrent && !isWaiting) || moment !== undefined);
   // The status stays until the sentence that follows it is found.
   const lastStatus = useGrown<Moment | undefined>((before) => status ?? (isCurrent ? undefined : before));
   if (lastStatus) return { moment: lastStatus, isComing: false, isStale: status === undefined };
-  return {
-    moment: found?.value,
-    isComing: !hasTold,
-    isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario),
-  };
+  return { moment, isComing: !hasTold, isStale: !isSameScenario(run?.scenario, simulation.scenario) };
 }
 
 /** The moment at `at`, or else the last one that was found. At the end of the run it waits for the outcome. */
 export function useShownMoment(simulation: Simulation, at: TrueTime) {
   const told = useOutcome(simulation);
   const outcome = isAtEnd(simulation, at) ? (told ?? 'awaited') : undefined;
-  const wanted = useMemo(() => outcome !== 'awaited' && { simulation, at, outcome }, [simulation, at, outcome]);
-  const input = useGrown<typeof wanted>((last = false) => wanted || last);
-  const task = useTask(input, function* (one) {
-    return one && { input: one, value: yield* momentShownAt(one.simulation, one.at, one.outcome) };
-  });
-  const found = task?.value || undefined;
-  return { found, isCurrent: found?.input === wanted };
+  const inputs = useGrown<[Simulation, TrueTime, Outcome | undefined] | undefined>((before) =>
+    outcome === 'awaited' ? before : [simulation, at, outcome],
+  );
+  const { last } = useTask(inputs, momentShownAt);
+  const [run, time, ending] = last?.inputs ?? [];
+  return { moment: last?.value, run, isCurrent: run === simulation && time === at && ending === outcome };
 }
 
 /** A lesson tells the run in its own words, and asks about the picture at the playhead. */

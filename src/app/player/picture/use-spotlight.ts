@@ -16,8 +16,8 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
   const live = useLiveMoment();
   // Nothing is told before time 0.
-  const { found } = useShownMoment(simulation, isDragged || live?.isStatus ? -1 : (live?.at ?? cursor));
-  const told = !isDragged && found?.input.simulation === simulation ? found.value : undefined;
+  const found = useShownMoment(simulation, isDragged || live?.isStatus ? -1 : (live?.at ?? cursor));
+  const told = !isDragged && found.run === simulation ? found.moment : undefined;
   const moment = told && told.at <= cursor ? told : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
   const openRule = useUi((state) => state.openRule);

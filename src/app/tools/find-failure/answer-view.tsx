@@ -32,15 +32,15 @@ export function AnswerView({ question }: AnswerProps) {
   const random = useExplore();
   const complete = useVerify();
   const latest = resultOf(random, complete);
-  const computed = useTask(latest, tellResult);
+  const computed = useTask(latest && [latest], tellResult).last;
   // A run stays until a smaller one is told, so that no button vanishes under the pointer.
-  const result = latest && computed?.input;
-  const told = result && computed?.value;
+  const result = computed?.inputs[0];
+  const told = computed?.value;
   const answer = answerOf(question, random, complete);
   // A yes waits for what may qualify it.
   const isUntold = answer.kind === 'yes' && (result === undefined || result.leavesModel);
   const { kind, headline, details, method } = isUntold ? SEARCHING : answer;
-  const warning = useTask(question, warningOf);
+  const warning = useTask([question], warningOf).value;
   // A puzzle needs the model of the complete search.
   const offersPuzzle = question.kind === 'goal' && complete.status !== 'failed';
   const box = useRef<HTMLDivElement>(null);
@@ -54,7 +54,7 @@ export function AnswerView({ question }: AnswerProps) {
         <p role="status">
           <strong>{kind === 'yes' && told?.loopholes.length ? strings.yesBut : headline}</strong> {details.join(' ')}
         </p>
-        {result === undefined && warning?.input === question && <InputWarning text={warning.value} />}
+        {result === undefined && <InputWarning text={warning} />}
         {kind === 'searching' && (
           <progress
             className={styles.bar}

@@ -19,9 +19,9 @@ export interface ToldResult {
   readonly moments: readonly Moment[];
 }
 
-export function* tellResult(result: ExploreResult | undefined): Pieces<ToldResult | undefined> {
-  const run = result && (yield* foundRun(result.text));
-  if (result === undefined || run === undefined) return undefined;
+export function* tellResult(result: ExploreResult): Pieces<ToldResult | undefined> {
+  const run = yield* foundRun(result.text);
+  if (run === undefined) return undefined;
   const { at } = result;
   const match = statedMatches(run).find((one) => one.situation === GOAL && one.at === at);
   const reached = match && withNames(run, tellMatch(run, match, true, reachingSentence(run, match)));

@@ -24,7 +24,7 @@ export function GoalEditor({ scenario, protocol, onChange, children }: PropsWith
   if (draft !== undefined && draft.goal !== scenario.goal) setDraft(undefined);
   const text = draft?.text ?? scenario.goal ?? '';
   const problem = problemOf(text, names);
-  const warning = useTask(scenario, (one) => goalWarning(one, protocol));
+  const warning = useTask([scenario, protocol], goalWarning).last;
   const type = (next: string) => {
     const { goal: before, ...rest } = scenario;
     const goal = problemOf(next, names) === undefined ? oneLine(next) : undefined;
@@ -42,7 +42,7 @@ export function GoalEditor({ scenario, protocol, onChange, children }: PropsWith
       <GoalField
         text={text}
         problem={text.trim() === '' ? undefined : problem}
-        warning={warning?.input.goal === scenario.goal ? warning?.value : undefined}
+        warning={warning?.inputs[0].goal === scenario.goal ? warning?.value : undefined}
         names={names}
         samples={samples}
         protocol={protocol}

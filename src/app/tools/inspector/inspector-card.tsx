@@ -94,8 +94,7 @@ export function TabContent({ tab }: { readonly tab: string }) {
 function Claims() {
   const simulation = useSimulation();
   const { trace, protocol, scenario } = simulation;
-  const found = useTask(simulation, findAssumptionNotes);
-  const notes = found?.input === simulation ? found.value : undefined;
+  const notes = useTask([simulation], findAssumptionNotes).value;
   const findings = useFindings();
   const hasWipe = scenario.faults.some(({ kind, at }) => kind === 'wipe' && at <= findings.reached);
   const all = useClaims();

@@ -1,6 +1,6 @@
 /** Single-line inputs for plain text and for lesson queries. */
 
-import { useId, useMemo } from 'react';
+import { useId } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { checkQuery, queryOfEvent } from '../../../core/scenario/query/check-query.ts';
 import { queryNames } from '../../../core/scenario/query/query-names.ts';
@@ -49,11 +49,7 @@ export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps)
   const read = value.trim() === '' ? undefined : READERS[kind](value);
   const wrong = read?.ok === false ? read.error : undefined;
   const run = useWholeRun();
-  const { words, warning } =
-    useTask(
-      useMemo(() => ({ kind, value, run }), [kind, value, run]),
-      meaningOf,
-    )?.value ?? {};
+  const { words, warning } = useTask(run && [kind, value, run], meaningOf).last?.value ?? {};
   return (
     <span className={styles.query}>
       <input
@@ -77,10 +73,11 @@ export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps)
   );
 }
 
-type Typed = Pick<QueryLineProps, 'kind' | 'value'> & { readonly run: Simulation | undefined };
-
-function* meaningOf({ kind, value, run }: Typed): Pieces<{ words?: string; warning?: string | undefined }> {
-  if (run === undefined) return {};
+function* meaningOf(
+  kind: keyof typeof READERS,
+  value: string,
+  run: Simulation,
+): Pieces<{ words?: string; warning?: string | undefined }> {
   const read = READERS[kind](value, { ...queryNames(run), isExact: true });
   if (!read.ok) return {};
   const meaning = read.value;

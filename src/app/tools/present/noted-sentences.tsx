@@ -24,23 +24,20 @@ export function NotedSentences() {
   const { moment } = useMoment();
   // While the run plays, the notes change only with the sentence.
   const at = useSession(({ playing, cursor }) => (playing ? (moment?.at ?? 0) : cursor));
-  const input = useMemo(() => ({ whole, at, outcome, figure }), [whole, at, outcome, figure]);
-  const next = useTask(input, nextSentence)?.value ?? '';
+  const next = useTask(whole && [whole, at, outcome, figure], nextSentence).last?.value ?? '';
   const now = useMemo(() => textAt(run, at, moment, figure), [run, at, moment, figure]);
   useEffect(() => useNotes.setState({ sentences: [now, next].filter(Boolean) }), [now, next]);
   return null;
 }
 
-interface Position {
-  readonly whole: Simulation | undefined;
-  readonly at: TrueTime;
-  readonly outcome: Moment | undefined;
-  readonly figure: string | undefined;
-}
-
 /** After the last moment comes the outcome, and after that nothing. */
-function* nextSentence({ whole, at, outcome, figure }: Position): Pieces<string> {
-  if (whole === undefined || at >= whole.reached) return '';
+function* nextSentence(
+  whole: Simulation,
+  at: TrueTime,
+  outcome: Moment | undefined,
+  figure: string | undefined,
+): Pieces<string> {
+  if (at >= whole.reached) return '';
   const next = (yield* adjacentMoment(whole, at, 1))?.at ?? whole.reached;
   return textAt(whole, next, yield* momentShownAt(whole, next, outcome), figure);
 }

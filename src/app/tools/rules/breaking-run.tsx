@@ -29,14 +29,13 @@ export function BreakingRun() {
   useEffect(() => {
     if (change !== undefined && change !== searched) searchOnce(change);
   }, [change, searched]);
-  const computed = useTask(found, judgeFound);
-  const isCurrent = change === searched && computed !== undefined && computed.input === found;
+  const computed = useTask([found], judgeFound).last;
+  const isCurrent = change === searched && computed !== undefined && computed.inputs[0] === found;
   const failure = isCurrent && computed.value && lead ? failureOf(computed.value, lead.target) : undefined;
   const ended = useSession(({ simulation, dragBase }) =>
     simulation.scenario.rules && simulation.status !== 'running' && !dragBase ? simulation : undefined,
   );
-  const judged = useTask(ended, judgeOpenRun);
-  const open = judged?.input === ended ? judged?.value : undefined;
+  const open = useTask(ended && [ended], judgeOpenRun).value;
   const isSearching = status === 'running' || !isCurrent;
   const heading =
     lead?.rank === RANK.cost ? strings.canCost : lead?.rank === RANK.stall ? strings.canStall : strings.canBreak;

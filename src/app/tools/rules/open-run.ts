@@ -15,8 +15,7 @@ export interface OpenRun {
   readonly isClear: boolean;
 }
 
-export function* judgeOpenRun(run: Simulation | undefined): Pieces<OpenRun | undefined> {
-  if (run === undefined) return undefined;
+export function* judgeOpenRun(run: Simulation): Pieces<OpenRun> {
   const broken = brokenIn(run);
   const isBroken = broken.length > 0;
   if (!isBroken && (run.overflow || run.status === 'exhausted'))

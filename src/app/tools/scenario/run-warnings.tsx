@@ -13,11 +13,10 @@ import { WarningList } from './warning-list.tsx';
 
 export function RunWarnings() {
   const run = useWholeRun();
-  return <WarningList warnings={useTask(run, warningsOf, { priority: 'low' })?.value ?? []} />;
+  return <WarningList warnings={useTask(run && [run], warningsOf, { priority: 'low' }).last?.value ?? []} />;
 }
 
-function* warningsOf(run: Simulation | undefined): Pieces<readonly Problem[]> {
-  if (run === undefined) return [];
+function* warningsOf(run: Simulation): Pieces<readonly Problem[]> {
   const { plot } = run.scenario;
   // Only the plot itself loads other protocols.
   const isChecked = plot && !plot.vary?.[PROTOCOL] && !plot.vary?.[SCENARIO];

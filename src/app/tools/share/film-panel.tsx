@@ -17,9 +17,7 @@ import { FigureField, ThemeField, useStyle } from './style-fields.tsx';
 export function FilmPanel(props: PanelProps) {
   const { run, title } = props;
   const [style, setStyle] = useStyle(props, false);
-  const input = useMemo(() => ({ run, style }), [run, style]);
-  const planned = useTask(input, () => planFilm(run, style), { priority: 'low' });
-  const film = planned?.input === input ? planned.value : undefined;
+  const film = useTask([run, style], planFilm, { priority: 'low' }).value;
   const downloads: readonly Download[] = [
     { label: strings.downloadGif, make: film && ((report) => makeGif(film, report)) },
     { label: strings.downloadVideo, make: film && ((report) => makeVideo(film, report)) },

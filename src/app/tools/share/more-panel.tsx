@@ -2,12 +2,14 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/export.ts';
+import { hashSteps } from '../../../core/sim/trace-json.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
 import { copyFile, DATA_FILES, saveFile } from './data-files.ts';
 import styles from './share.module.css';
 import { saveShivizLog } from './shiviz-export.ts';
-import { TraceDigest } from './trace-digest.tsx';
+import { useWholeRun } from './use-whole-run.ts';
 import { Cancelled, WritingProgress } from './whole-run.tsx';
 
 export function MorePanel() {
@@ -73,4 +75,14 @@ function Line({ title, actions }: { readonly title: string; readonly actions: re
 
 function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
+}
+
+/** The hash of the whole run. It appears when it has been computed. */
+function TraceDigest() {
+  const run = useWholeRun();
+  return (
+    <span className={controls.value} data-testid="hash">
+      {useTask(run && [run.trace], hashSteps, { priority: 'low' }).value ?? strings.computing}
+    </span>
+  );
 }

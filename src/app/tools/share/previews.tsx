@@ -1,6 +1,6 @@
 /** Previews of a link and of a picture. */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import * as exportStrings from '#strings/export.ts';
 import * as strings from '#strings/share.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
@@ -25,12 +25,6 @@ import { useHidesFuture } from './use-start.ts';
 /** Smaller than a slide, so that its labels can be read in the dialog. px. */
 const SIZE = { width: 720, height: 360 } as const;
 
-interface Still extends PictureOptions {
-  /** undefined: it is still being computed. */
-  readonly run: Simulation | undefined;
-  readonly at: number | undefined;
-}
-
 /** Without a time it shows the key moment. */
 export function RunPreview({ at: wanted }: { readonly at: number | undefined }) {
   const run = useSession((state) =>
@@ -42,22 +36,18 @@ export function RunPreview({ at: wanted }: { readonly at: number | undefined }) 
   const theme = useUi((state) => shownTheme(state.theme));
   const hidesFuture = useHidesFuture();
   const at = hidesFuture ? (wanted ?? 0) : wanted;
-  const still = useMemo(
-    () => ({
-      run,
-      at,
-      figure,
-      theme,
-      size: SIZE,
-      ...(figure === 'timeline' && { ...currentTimelineView(), standsAlone: false, hidesFuture }),
-    }),
-    [run, at, figure, theme, hidesFuture],
+  const { last } = useTask(
+    run && [run, at, figure, theme, hidesFuture],
+    (whole) => {
+      const timeline = figure === 'timeline' && { ...currentTimelineView(), standsAlone: false, hidesFuture };
+      return draw(whole, at, { figure, theme, size: SIZE, ...timeline });
+    },
+    { priority: 'low' },
   );
-  return <PicturePreview picture={useTask(still, draw, { priority: 'low' })?.value} name={strings.preview} />;
+  return <PicturePreview picture={last?.value} name={strings.preview} />;
 }
 
-function* draw({ run, at, ...options }: Still): Pieces<PictureFile | undefined> {
-  if (run === undefined) return undefined;
+function* draw(run: Simulation, at: number | undefined, options: PictureOptions): Pieces<PictureFile> {
   const time = at ?? (yield* keyMoment(run))?.at ?? 0;
   return yield* pictureAt(run, Math.min(time, run.reached), options);
 }

@@ -1,4 +1,3 @@
-import { useMemo } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { ok, type Result } from '../../../core/base/result.ts';
 import type { Style } from '../../../media/illustrator.ts';
@@ -11,13 +10,11 @@ import type { PanelProps } from './panel-props.ts';
 /** The slides of the shared run or lesson; undefined while they are drawn. */
 export function useDeck(props: PanelProps, style: Style, format: Format): Result<Deck, string> | undefined {
   const { run, lesson, linkToStep } = props;
-  const input = useMemo(() => ({ run, lesson, style, format }), [run, lesson, style, format]);
   function* draw(): Pieces<Result<Deck, string>> {
     if (lesson !== undefined) return yield* lessonSlides(lesson, style.theme, format, linkToStep);
     return ok(yield* runSlides(run, style, format, linkerFor(props, style)));
   }
-  const drawn = useTask(input, draw, { priority: 'low' });
-  return drawn?.input === input ? drawn.value : undefined;
+  return useTask([run, lesson, style, format], draw, { priority: 'low' }).value;
 }
 
 /** An exercise does not link to its answer. */

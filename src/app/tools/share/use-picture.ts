@@ -1,6 +1,6 @@
 /** The picture that Share saves: any view at the playhead, as `lightcone draw` draws it from the link. */
 
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -35,14 +35,9 @@ export function usePicture({ figure, theme }: Style, switches: PictureSwitches):
   const run = useWholeRun() ?? (figure === DIAGRAM_FIGURE || isOverview(figure) ? undefined : soFar);
   const hidesFuture = useHidesFuture();
   const hasClosing = useIsClosing();
-  const input = useMemo(
-    () => ({ run, options: { ...switches, figure, theme, hidesFuture, hasClosing } }),
-    [run, switches, figure, theme, hidesFuture, hasClosing],
-  );
-  const drawn = useTask(input, function* () {
-    return run && (yield* draw(run, input.options));
-  });
-  return drawn?.input === input ? drawn.value : undefined;
+  return useTask(run && [run, switches, figure, theme, hidesFuture, hasClosing], (shown) =>
+    draw(shown, { ...switches, figure, theme, hidesFuture, hasClosing }),
+  ).value;
 }
 
 /** The run as it was when it had reached the playhead. A moment of a long run need not wait for the end. */

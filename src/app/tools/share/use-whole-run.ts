@@ -1,5 +1,3 @@
-/** The session's run, computed to its end. */
-import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { toEnd } from '../../../store/advance.ts';
@@ -10,11 +8,6 @@ import { useSession, useSimulation } from '../../document/session/session.ts';
 export function useWholeRun(): Simulation | undefined {
   const simulation = useSimulation();
   // A stopped run does not reach its end by itself: then the rest is computed here, while the caller is mounted.
-  const finished = useTask(useSession(isStopped) ? simulation : undefined, finish, { priority: 'low' });
-  if (simulation.status !== 'running') return simulation;
-  return finished?.input === simulation ? finished.value : undefined;
-}
-
-function* finish(run: Simulation | undefined): Pieces<Simulation | undefined> {
-  return run && (yield* toEnd(run));
+  const finished = useTask(useSession(isStopped) && [simulation], toEnd, { priority: 'low' }).value;
+  return simulation.status === 'running' ? finished : simulation;
 }

@@ -3,7 +3,7 @@
  * point.
  */
 
-import { memo, useMemo } from 'react';
+import { memo } from 'react';
 import { path } from '../../../draw/shapes.ts';
 import type { Plane } from '../../../draw/timeline/axes/plane.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
@@ -32,17 +32,13 @@ export const ChangeLayer = memo(function ChangeLayer({
   change,
   excerpt,
 }: ChangeLayerProps) {
-  const wanted = useMemo(
-    () => ({ trace, rows, scale, reached, change, excerpt }),
-    [trace, rows, scale, reached, change, excerpt],
-  );
-  const computed = useTask(wanted, (input) => changeShapes(input, input.change, input.excerpt));
+  const plane = { trace, rows, scale, reached };
+  const { last } = useTask([rows, scale, trace, reached, change, excerpt], () => changeShapes(plane, change, excerpt));
+  const [lastRows, lastScale = scale] = last?.inputs ?? [];
   // While new shapes are computed, show the previous ones translated, unless the zoom or the rows changed.
   const fits =
-    computed?.input.scale.rate === scale.rate &&
-    computed.input.scale.spacing === scale.spacing &&
-    computed.input.rows === rows;
-  const [shape, shift] = fits ? [computed.value, scale.origin - computed.input.scale.origin] : [NO_MARKS, 0];
+    last !== undefined && lastScale.rate === scale.rate && lastScale.spacing === scale.spacing && lastRows === rows;
+  const [shape, shift] = fits ? [last.value, scale.origin - lastScale.origin] : [NO_MARKS, 0];
   const color = `run-${change.side}` as const;
   const isOld = change.side === 'old';
   const shapes = [
@@ -53,7 +49,7 @@ export const ChangeLayer = memo(function ChangeLayer({
   ];
   return (
     <ShapeLayer
-      shapes={drawRegion(conePolygon(wanted, change), color)}
+      shapes={drawRegion(conePolygon(plane, change), color)}
       data-change={change.side}
       data-differing={shape.dots.length / 2}
     >

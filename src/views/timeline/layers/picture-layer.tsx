@@ -60,9 +60,10 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
     () => ({ ...run, rows, tones, ...frame, dense, segments, isTold }),
     [run, rows, tones, frame, dense, segments, isTold],
   );
-  const computed = useTask(wanted, drawLanes, { finishFirst: hasOnlyGrown });
+  const computed = useTask([wanted], drawLanes, { finishFirst: ([running]) => hasOnlyGrown(running, wanted) }).last;
   if (computed === undefined) return null;
-  const { value: picture, input } = computed;
+  const picture = computed.value;
+  const [input] = computed.inputs;
   const stretch = isSameRate(input, scale) ? 1 : scale.rate / input.rate;
   const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
   return (
