@@ -36,6 +36,7 @@ interface Task<Inputs, Value> {
  */
 export function useTask<Inputs extends unknown[], Value>(
   inputs: [...Inputs] | undefined | false,
+  // The intersection keeps TypeScript from inferring the inputs from a `work` that takes only some of them.
   work: (...inputs: Inputs & {}) => Generator<unknown, Value>,
   { priority = 'high', finishFirst }: TaskOptions<NoInfer<Inputs>> = {},
 ): TaskResult<Inputs, Value> {

@@ -42,7 +42,6 @@ export const stageOfTheRun = (value: string) => `Stage of the ${value} run`;
 export const timelineOfTheRun = (value: string) => `Timeline of the ${value} run`;
 export const editTheText = (value: string) => `Edit the text of the ${value} run`;
 export const textOfTheRun = (value: string) => `Text of the ${value} run`;
-export const noProtocolIsCalled = (protocol: string) => `no protocol is called "${protocol}"`;
 export const thereIsNoRunCalled = (value: string) => `there is no run called "${value}" in the gallery`;
 export const momentOfBothRuns = 'Moment of both runs';
 export const whatToCompare = 'What to compare';

@@ -27,7 +27,6 @@ export const checked = 'Checked';
 export const notTried = 'Not checked or not tried';
 export const warning = (message: string) => `Warning: ${message}`;
 export const whatWasAskedForDoes = 'this search does not fit the scenario';
-export const noSuchProtocol = 'no such protocol';
 export const violationsWereFoundThatNo = (unplaced: number) =>
   `${unplaced} violations were found, but they cannot be shown as a run`;
 export const states = 'States';

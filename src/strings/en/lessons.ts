@@ -28,7 +28,6 @@ export const thereIsNoLink = 'There is no link to answers in this text';
 export const theLinkToThisLesson = 'the link to this lesson is damaged';
 export const thisLessonIsNot =
   'this lesson is not in this browser: it was deleted, or it was written in another browser';
-export const itsProtocolIsNotThere = 'its protocol could not be loaded';
 export const pressAProcess = 'Press a process in the picture.';
 export const pressALink = 'Press a link in the picture.';
 export const pressAnEvent = 'Press an event in the timeline or in the list of events.';

@@ -27,7 +27,6 @@ export const whyNotWithWhatIf = (letter: string, reason: string) =>
   `Why not ${letter} (choose it in the live lesson to see its what-if): ${reason}`;
 export const solution = 'One solution:';
 export const stepHasError = (step: number, error: string) => `Step ${step} cannot be drawn: ${error}`;
-export const protocolNotLoaded = 'its protocol is not loaded';
 export const aboutHandout = 'The moments of this run on a page or two.';
 export const aboutLessonHandout = 'The steps and questions of this lesson, without an answer key.';
 export const print = 'Print or save as PDF';

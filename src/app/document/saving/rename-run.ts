@@ -3,7 +3,6 @@
 import { rename } from '#strings/notices.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printCommented } from '../../../core/scenario/text/comments.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { editTitle } from '../../../store/name-edits.ts';
 import { renamed } from '../../../story/origin.ts';
 import { getOpen } from '../open/open.ts';
@@ -21,11 +20,7 @@ export async function renameRun(id: string, wanted: string): Promise<void> {
   const run = await findRun(id);
   if (run === undefined) return;
   const read = await readRun(run);
-  const protocol = read.ok ? protocolOf(read.value) : undefined;
   // Leave the text unchanged if it does not parse.
-  const text =
-    read.ok && protocol !== undefined
-      ? printCommented(renamed({ scenario: read.value, protocol }, title), protocol)
-      : run.text;
+  const text = read.ok ? printCommented(renamed(read.value, title), read.value.protocol) : run.text;
   await keepOrStash({ ...run, title, text }, run.revision, run.text);
 }

@@ -1,9 +1,8 @@
 /** Reopens a saved run in the workbench. */
-import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { ok, type Result } from '../../../core/base/result.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, kept, OLD_DRAFTS } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
@@ -25,15 +24,14 @@ export async function readSavedRun(
   if (!found.ok) return found.error;
   const run = found.value;
   if (run === undefined) return undefined;
-  const scenario = await readRun(run);
-  if (!scenario.ok) return scenario;
-  const protocol = protocolOf(scenario.value);
-  if (protocol === undefined) return fail({ problems: [], text: run.text, view: {} });
+  const read = await readRun(run);
+  if (!read.ok) return read;
+  const { scenario, protocol } = read.value;
   return ok(() => {
     const left = at ?? placeOf(run.id).at ?? run.at;
-    session.open(scenario.value, protocol, left);
+    session.open(scenario, protocol, left);
     attachToRecord(run);
-    if (left > scenario.value.duration) session.watchAt(left);
+    if (left > scenario.duration) session.watchAt(left);
   });
 }
 

@@ -3,7 +3,6 @@ import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { bringsCode } from '../../../core/scenario/link/link-kind.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { type Lineage, newLineage } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
@@ -60,7 +59,12 @@ function stacksOf(now: Session, { records }: StoredUndo, past: readonly Step[], 
 /** The text is parsed on demand, because each version of a run's code must be compiled for that. */
 function entryOf({ text, ...step }: Step, lineage: Lineage, { scenario, protocol }: Run): UndoEntry {
   let run: Run | undefined;
-  const read = (): Run => (run ??= parsed(text) ?? { scenario, protocol });
+  const read = (): Run => {
+    if (run !== undefined) return run;
+    const parsed = parseRun(text);
+    run = parsed.ok ? parsed.value : { scenario, protocol };
+    return run;
+  };
   const entry = {
     ...step,
     lineage,
@@ -74,10 +78,4 @@ function entryOf({ text, ...step }: Step, lineage: Lineage, { scenario, protocol
   };
   stepTexts.set(entry, text);
   return entry;
-}
-
-function parsed(text: string): Run | undefined {
-  const scenario = parseRun(text);
-  const protocol = scenario.ok ? protocolOf(scenario.value) : undefined;
-  return scenario.ok && protocol !== undefined ? { scenario: scenario.value, protocol } : undefined;
 }

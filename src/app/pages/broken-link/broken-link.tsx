@@ -4,15 +4,12 @@ import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
-import { parseScenario } from '../../../core/scenario/text-or-json.ts';
-import { withComments } from '../../../core/scenario/with-comments.ts';
-import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { useTextDraft } from '../../base/browser/use-drafts.ts';
 import { Button } from '../../base/controls/button.tsx';
+import { readTyped } from '../../document/catalog/read-typed.ts';
 import { backToWork, openRun } from '../../document/navigation/open-run.ts';
 import { saveCurrentRun } from '../../document/saving/autosave.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
@@ -23,18 +20,13 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
   const [problems, setProblems] = useState<readonly Problem[]>(failure.problems);
   const open = async () => {
     const address = currentHash();
-    const missing = await loadFor(text);
-    if (missing.length > 0) return setProblems(missing);
-    const warnings: Problem[] = [];
-    const parsed = parseScenario(text, loaded, (warning) => warnings.push(warning));
+    const read = await readTyped(text);
     if (currentHash() !== address) return; // the user has navigated away
-    if (!parsed.ok) return setProblems(parsed.error);
-    const protocol = protocolOf(parsed.value);
-    if (protocol === undefined) return;
-    openRun({ scenario: withComments(parsed.value, protocol, text), protocol }, failure.view.at);
+    if (!read.ok) return setProblems(read.error);
+    openRun(read.value, failure.view.at);
     if (text !== failure.text) void saveCurrentRun();
     drop();
-    noteInput({ warnings });
+    noteInput({ warnings: read.value.warnings });
   };
   return (
     <main className={styles.page}>

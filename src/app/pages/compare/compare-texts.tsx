@@ -7,15 +7,13 @@ import { diffLines, shortened } from '../../../core/base/line-diff.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { printCommented } from '../../../core/scenario/text/comments.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
-import { withComments } from '../../../core/scenario/with-comments.ts';
-import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { useTextDraft } from '../../base/browser/use-drafts.ts';
 import { Button } from '../../base/controls/button.tsx';
+import { readTyped } from '../../document/catalog/read-typed.ts';
 import { RUN_NAMES, setComparedRun } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
 
@@ -80,14 +78,10 @@ function TextEditor({ store, side, text, onClose }: TextEditorProps) {
     onClose();
   };
   const run = async () => {
-    const missing = await loadFor(draft);
-    if (missing.length > 0) return setProblems(missing);
-    const parsed = parseNewScenario(draft, loaded);
+    const read = await readTyped(draft, parseNewScenario);
     if (editor.current === null) return; // the editor was closed while loading
-    if (!parsed.ok) return setProblems(parsed.error);
-    const protocol = protocolOf(parsed.value);
-    if (protocol === undefined) return;
-    setComparedRun(store, side, { scenario: withComments(parsed.value, protocol, draft), protocol });
+    if (!read.ok) return setProblems(read.error);
+    setComparedRun(store, side, read.value);
     close();
   };
   return (

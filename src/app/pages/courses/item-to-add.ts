@@ -1,19 +1,21 @@
 /** Converts a link to a course item. Locally saved content is copied into the item, so that the map opens anywhere. */
+
 import * as strings from '#strings/courses.ts';
 import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
 import { isLongerThan } from '../../../core/base/utf8.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { decodeLink } from '../../../core/scenario/link/read-link.ts';
 import { LINK_START } from '../../../core/scenario/repair/repair-link.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { loaded } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
 import type { Item } from '../../../teach/course/course.ts';
 import { itemOfLink } from '../../../teach/course/read-item.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
+import { subjectOf } from '../../document/catalog/read-subject.ts';
 import { readRun } from '../../document/saving/run-text.ts';
 import { findRun } from '../../document/saving/runs-database.ts';
 import { findLesson, lessonText, packedName } from '../../tools/lessons/find-lesson.ts';
@@ -49,19 +51,17 @@ async function linkedRun(link: string): Promise<Added> {
   const missing = await loadFor(link);
   if (missing.length > 0) return refuse(missing);
   const opened = decodeLink(link, loaded);
-  return opened.ok ? ownRun(opened.value.scenario, opened.value.view) : refuse(opened.error.problems);
+  return opened.ok ? ownRun(subjectOf(opened.value.scenario), opened.value.view) : refuse(opened.error.problems);
 }
 
 async function savedRun(id: string): Promise<Added> {
   const kept = await findRun(id);
   if (kept === undefined) return fail(strings.runNotInThisBrowser);
-  const scenario = await readRun(kept);
-  return scenario.ok ? ownRun(scenario.value, {}) : refuse(scenario.error.problems);
+  const read = await readRun(kept);
+  return read.ok ? ownRun(read.value, {}) : refuse(read.error.problems);
 }
 
-function ownRun(scenario: Scenario, view: LinkView): Added {
-  const protocol = protocolOf(scenario);
-  if (protocol === undefined) return fail(strings.noLinkOfTheLab);
+function ownRun({ scenario, protocol }: Subject, view: LinkView): Added {
   return ok({ kind: 'run', name: encodeLink(scenario, protocol, view).slice(1) });
 }
 

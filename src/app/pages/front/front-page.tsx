@@ -14,6 +14,7 @@ import {
 import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
 import { manualAddress } from '../../../prose/manual-address.ts';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { TOPICS_ADDRESS, useTrail } from '../../document/open/trail.ts';
@@ -22,7 +23,6 @@ import { session } from '../../document/session/session.ts';
 import { MoreBelow } from '../layout/more-below.tsx';
 import { RunHeader } from '../layout/run-header.tsx';
 import { RunScreen } from '../layout/run-screen.tsx';
-import { useLoadedRun } from '../layout/use-loaded-run.ts';
 import { usePageRun } from '../layout/use-page-run.ts';
 import { usePageScroller } from '../layout/use-page-scroller.ts';
 import styles from './front-page.module.css';
@@ -30,8 +30,8 @@ import { loadFrontRun } from './front-run.ts';
 import { NextStep } from './next-step.tsx';
 
 export function FrontPage() {
-  const run = useLoadedRun(loadFrontRun);
-  const isOpen = usePageRun(run === 'failed' ? undefined : run, () => {
+  const { value: run, failure } = useLoaded(loadFrontRun);
+  const isOpen = usePageRun(run, () => {
     session.setState({ pausesAtEnd: false });
     startRun();
   });
@@ -49,7 +49,7 @@ export function FrontPage() {
             <NextStep />
             <MoreBelow>{strings.waysOn}</MoreBelow>
           </nav>
-          {run === 'failed' && <p role="alert">{shell.pageNotLoaded}</p>}
+          {failure && <p role="alert">{shell.pageNotLoaded}</p>}
         </>
       }
     >

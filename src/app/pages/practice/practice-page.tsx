@@ -1,6 +1,6 @@
 /** Shows what an address below `#/practice` names. */
 
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
 import { aboutHomework, homeworkAndWorksheets, introduction, mastered, practice } from '#strings/to-practice.ts';
 import {
@@ -12,8 +12,9 @@ import {
   topicsOf,
 } from '../../../teach/practice/addresses.ts';
 import { askedTopics } from '../../../teach/practice/homework.ts';
-import { loadTopics, type PracticeTopic, withKinds } from '../../../teach/practice/topics.ts';
+import { loadTopics, withKinds } from '../../../teach/practice/topics.ts';
 import { NotFetched } from '../../../views/ui/lazy.tsx';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { usePage } from '../../document/open/open.ts';
 import { ClassAnswers } from '../grading/class-answers.tsx';
 import { Card, Cards } from '../layout/cards.tsx';
@@ -41,9 +42,10 @@ function topicsAt(place: PracticePlace): readonly string[] {
 }
 
 function TopicPlace({ ids, place }: { readonly ids: readonly string[]; readonly place: PracticePlace }) {
-  const topics = useTopics(ids);
+  const { value: topics, failure } = useLoaded(async () => (await loadTopics(ids)) ?? 'missing');
   const visit = useVisit();
   const missing = <Missing text={strings.noSuchPractice} />;
+  if (failure) throw new NotFetched(failure.cause);
   if (topics === undefined) return null;
   if (topics === 'missing') return missing;
   const [topic] = topics;
@@ -64,20 +66,6 @@ function useVisit(): number {
   const [visit, setVisit] = useState({ page, count: 0 });
   if (visit.page !== page) setVisit({ page, count: visit.count + 1 });
   return visit.count;
-}
-
-/** Loads the ids of the first render. undefined while they load. */
-function useTopics(ids: readonly string[]): readonly PracticeTopic[] | 'missing' | undefined {
-  const [wanted] = useState(ids);
-  const [topics, setTopics] = useState<readonly PracticeTopic[] | 'missing' | NotFetched>();
-  useEffect(() => {
-    loadTopics(wanted).then(
-      (loaded) => setTopics(loaded ?? 'missing'),
-      (cause) => setTopics(new NotFetched(cause)),
-    );
-  }, [wanted]);
-  if (topics instanceof NotFetched) throw topics;
-  return topics;
 }
 
 function Topics({ isForTeachers }: { readonly isForTeachers: boolean }) {

@@ -1,5 +1,3 @@
-/** The two runs of a big idea, side by side. */
-import { useEffect, useState } from 'react';
 import { compareInDetail } from '#strings/failures.ts';
 import * as strings from '#strings/gallery.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
@@ -9,19 +7,18 @@ import type { Idea } from '../../../teach/idea/idea.ts';
 import { type LoadedRun, loadRun } from '../../../teach/idea/load-run.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import styles from './idea-page.module.css';
 import { RunStill } from './run-still.tsx';
 
 export function IdeaRuns({ idea }: { readonly idea: Idea }) {
-  const [loaded, setLoaded] = useState<readonly LoadedRun[] | 'failed'>([]);
-  useEffect(() => void Promise.all(idea.runs.map(loadRun)).then(setLoaded, () => setLoaded('failed')), [idea]);
-  const runs = loaded === 'failed' ? [] : loaded;
+  const { value: runs = [], failure } = useLoaded(() => Promise.all(idea.runs.map(loadRun)));
   const [first, second] = runs;
   const named = (text: string) => (first === undefined ? text : withNames(first, text));
   return (
     <div className={styles.contrast}>
       <p lang="en">{named(idea.setting)}</p>
-      {loaded === 'failed' && <p role="alert">{strings.runNotLoaded}</p>}
+      {failure && <p role="alert">{strings.runNotLoaded}</p>}
       {idea.runs.map(({ title, text, history }, side) => {
         const run = runs[side];
         return (

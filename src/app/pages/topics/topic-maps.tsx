@@ -7,13 +7,16 @@ import { present } from '../../../core/base/assert.ts';
 import type { Fault } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { withView } from '../../../core/scenario/link/link-view.ts';
-import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import { load } from '../../../protocols/loading.ts';
 import type { TopicMap } from '../../../protocols/topic-file.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { toEnd } from '../../../store/advance.ts';
 import { withFault } from '../../../story/map/fault-map.ts';
 import { mapFigureId } from '../../../story/map/map-figure.ts';
 import { contents } from '../../../teach/contents.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { navigate } from '../../document/open/navigate.ts';
 import { playOn } from '../../document/session/playing.ts';
@@ -21,7 +24,6 @@ import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
 import layout from '../layout/cards.module.css';
 import styles from './topic-page.module.css';
-import { useRunInView } from './use-run-in-view.ts';
 
 export function TopicMaps({ maps }: { readonly maps: readonly TopicMap[] }) {
   return (
@@ -38,11 +40,14 @@ export function TopicMaps({ maps }: { readonly maps: readonly TopicMap[] }) {
 
 function MapCard({ protocol, path, fault }: TopicMap) {
   const box = useRef<HTMLDivElement>(null);
-  const opened = useRunInView(box, async () => {
-    await load(protocol);
-    return present(openGalleryRun(protocol, path), 'run of the map');
-  });
-  const run = opened === 'failed' ? undefined : opened;
+  const { value: run, failure } = useLoaded(
+    async () => {
+      await load(protocol);
+      const opened = present(openGalleryRun(protocol, path), 'run of the map');
+      return schedule(toEnd(begin(opened.scenario, opened.protocol)));
+    },
+    { box },
+  );
   const shown = useFaultMap(run, fault);
   const listed = contents.protocols.find(({ id }) => id === protocol);
   return (
@@ -50,7 +55,7 @@ function MapCard({ protocol, path, fault }: TopicMap) {
       <a href={withView(`#/${protocol}/${path}`, { view: mapFigureId(fault) })}>
         {listed?.title}: {listed?.runs.find((one) => one.path === path)?.title}
       </a>
-      {opened === 'failed' ? (
+      {failure ? (
         <p className={controls.nothing}>{runNotLoaded}</p>
       ) : (
         <ToldMap shown={shown} onPress={(pressed) => run && playRun(run, pressed)} />

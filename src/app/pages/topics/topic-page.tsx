@@ -9,6 +9,7 @@ import { load } from '../../../protocols/loading.ts';
 import { heads, type TopicHead } from '../../../teach/heads.ts';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { getOpen, type PageRun, useOpen } from '../../document/open/open.ts';
@@ -25,7 +26,6 @@ import { type AllProgress, minutesOf } from '../layout/lesson-facts.ts';
 import { MoreBelow } from '../layout/more-below.tsx';
 import { RunHeader, RunTitle } from '../layout/run-header.tsx';
 import { RunScreen } from '../layout/run-screen.tsx';
-import { useLoadedRun } from '../layout/use-loaded-run.ts';
 import { usePageRun } from '../layout/use-page-run.ts';
 import { usePageScroller } from '../layout/use-page-scroller.ts';
 import { PracticeLink } from '../practice/practice-link.tsx';
@@ -62,10 +62,10 @@ interface TopicProps {
 function Topic({ topic, part, above }: TopicProps) {
   const { id, title } = topic;
   const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
-  const run = useLoadedRun(() => loadRun(topic));
-  const isOpen = usePageRun(run === 'failed' ? undefined : run, ({ shows }) => startRun(shows));
+  const { value: run, failure } = useLoaded(() => loadRun(topic));
+  const isOpen = usePageRun(run, ({ shows }) => startRun(shows));
   const isBelowFirst = opensBelow(part) || Boolean(scrollPositions.get(getOpen().ownAddress));
-  const showsBelow = useHasPicture(isOpen || run === 'failed', isBelowFirst);
+  const showsBelow = useHasPicture(isOpen || failure !== undefined, isBelowFirst);
   return (
     <RunScreen
       isOpen={isOpen}
@@ -86,7 +86,7 @@ function Topic({ topic, part, above }: TopicProps) {
             <PracticeLink topic={id} className={undefined} />
             <MoreBelow>{strings.moreBelow}</MoreBelow>
           </nav>
-          {run === 'failed' && <p role="alert">{strings.runNotLoaded}</p>}
+          {failure && <p role="alert">{strings.runNotLoaded}</p>}
         </>
       }
     >

@@ -3,18 +3,21 @@
 import { useRef } from 'react';
 import { runNotLoaded } from '#strings/gallery.ts';
 import * as strings from '#strings/plot.ts';
-import { present } from '../../../core/base/assert.ts';
 import { valueOrThrow } from '../../../core/base/result.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
-import { load, loaded, protocolOf } from '../../../protocols/loading.ts';
+import { begin } from '../../../core/sim/engine/simulation.ts';
+import { load, loaded } from '../../../protocols/loading.ts';
 import { type ReadyPlot, readyPlots } from '../../../protocols/ready-plots.ts';
 import { idsIn } from '../../../protocols/registry.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { toEnd } from '../../../store/advance.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
+import { subjectOf } from '../../document/catalog/read-subject.ts';
 import layout from '../layout/cards.module.css';
 import styles from './topic-page.module.css';
-import { useRunInView } from './use-run-in-view.ts';
 
 const TopicPlot = lazy(async () => (await import('./topic-plot.tsx')).TopicPlot);
 
@@ -36,17 +39,20 @@ export function TopicPlots({ id }: { readonly id: string }) {
 
 function PlotCard({ title, text, address }: ReadyPlot) {
   const box = useRef<HTMLDivElement>(null);
-  const run = useRunInView(box, async () => {
-    await Promise.all(idsIn(text).map(load));
-    const scenario = valueOrThrow(parseExactText(text, loaded), title);
-    return { scenario, protocol: present(protocolOf(scenario), 'protocol of the plot') };
-  });
+  const { value: run, failure } = useLoaded(
+    async () => {
+      await Promise.all(idsIn(text).map(load));
+      const { scenario, protocol } = subjectOf(valueOrThrow(parseExactText(text, loaded), title));
+      return schedule(toEnd(begin(scenario, protocol)));
+    },
+    { box },
+  );
   return (
     <div ref={box} className={classes(controls.card, styles.map, styles.plot)}>
       <a href={address} lang="en">
         {title}
       </a>
-      {run === 'failed' ? (
+      {failure ? (
         <p className={controls.nothing}>{runNotLoaded}</p>
       ) : (
         run && <TopicPlot ready={run} address={address} />

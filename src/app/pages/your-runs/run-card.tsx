@@ -3,11 +3,9 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { LOCALE } from '#language';
 import * as strings from '#strings/your-runs.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { listedTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { readRun } from '../../document/saving/run-text.ts';
 import type { SavedRun } from '../../document/saving/runs-database.ts';
@@ -27,8 +25,9 @@ export const DATE = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeS
 export function RunCard({ run, onRename, onDelete }: RunCardProps) {
   const [renaming, setRenaming] = useState(false);
   const renameButton = useRef<HTMLButtonElement>(null);
-  const { frame, read } = useRead(run);
-  const found = read === 'broken' ? undefined : read;
+  const frame = useRef<HTMLLIElement>(null);
+  const { value: read } = useLoaded(() => readRun(run), { box: frame, input: run.text });
+  const found = read?.ok ? read.value : undefined;
   // The record's title may be in another language, or from a version that kept an edited gallery run's.
   const name = found ? listedTitle(found.scenario, found.protocol) : run.title;
   const title = name || strings.untitled;
@@ -47,7 +46,7 @@ export function RunCard({ run, onRename, onDelete }: RunCardProps) {
       </a>
       {renaming && <NameField title={name} onSettle={settle} onLeave={() => renameButton.current?.focus()} />}
       <span>
-        {read === 'broken' ? strings.textWithAnError : read !== undefined && `${read.protocol.title} · `}
+        {read?.ok === false ? strings.textWithAnError : read !== undefined && `${read.value.protocol.title} · `}
         <time dateTime={new Date(run.edited).toISOString()}>{DATE.format(run.edited)}</time>
       </span>
       <code className={styles.edits} title={edits}>
@@ -91,28 +90,4 @@ function NameField({ title, onSettle, onLeave }: NameFieldProps) {
       }}
     />
   );
-}
-
-type Read = { readonly scenario: Scenario; readonly protocol: ProtocolDefinition } | 'broken' | undefined;
-
-/** The run's scenario, read when its card comes into view. */
-function useRead({ text, version }: SavedRun) {
-  const frame = useRef<HTMLLIElement>(null);
-  const [read, setRead] = useState<Read>();
-  useEffect(() => {
-    let gone = false;
-    const observer = new IntersectionObserver(async ([entry]) => {
-      if (entry?.isIntersecting !== true) return;
-      observer.disconnect();
-      const result = await readRun({ text, version });
-      const protocol = result.ok ? protocolOf(result.value) : undefined;
-      if (!gone) setRead(result.ok && protocol !== undefined ? { scenario: result.value, protocol } : 'broken');
-    });
-    if (frame.current !== null) observer.observe(frame.current);
-    return () => {
-      gone = true;
-      observer.disconnect();
-    };
-  }, [text, version]);
-  return { frame, read };
 }

@@ -7,7 +7,6 @@ import { MAX_DURATION, MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts
 import { printCommented } from '../../../core/scenario/text/comments.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
 import { refusalOf } from '../../../interop/foreign-formats.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { readScenarioFile } from '../../../store/read-scenario-file.ts';
 import { listedTitle } from '../../../story/title.ts';
@@ -72,18 +71,18 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
   if (kind === 'foreign') return fail(refusalOf(file.name, text));
   if (['history', 'log', 'plain-log', 'trace'].includes(kind)) return fail(strings.opensOnTheWorkbench(file.name));
   const read = await readRun({ text, version: VERSION });
-  const protocol = read.ok ? protocolOf(read.value) : undefined;
-  if (!read.ok || protocol === undefined) {
+  if (!read.ok) {
     if (kind === 'document' || kind === 'unknown') return fail(refusalOf(file.name, text));
-    const [problem] = read.ok ? [] : read.error.problems;
+    const [problem] = read.error.problems;
     return fail(
       problem === undefined
         ? strings.isNoScenario(file.name)
         : strings.isNoScenarioBecause(file.name, problemText(problem)),
     );
   }
-  const title = listedTitle(read.value, protocol);
-  const run = { id: newId(), title, text: printCommented(read.value, protocol), version: VERSION, at: 0 };
+  const { scenario, protocol } = read.value;
+  const title = listedTitle(scenario, protocol);
+  const run = { id: newId(), title, text: printCommented(scenario, protocol), version: VERSION, at: 0 };
   return ok({ runs: [{ ...run, edited: now, revision: 1 }], maps: [] });
 }
 

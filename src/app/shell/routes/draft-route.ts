@@ -1,8 +1,5 @@
-/** Opens a draft where it was typed. */
-import { present } from '../../../core/base/assert.ts';
 import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { splitCode } from '../../../core/scenario/text/code.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { allDrafts, type Draft, holdDraft } from '../../base/browser/drafts.ts';
 import { WORKBENCH } from '../../document/open/page.ts';
 import { runField } from '../../document/open/run-drafts.ts';
@@ -60,5 +57,5 @@ async function ownRunOf({ kind, subject, run }: Draft): Promise<(() => void) | u
   const text = run?.text ?? (kind === 'rule' ? subject.split('/')[0] : undefined);
   const read = text === undefined ? undefined : await readRun({ text, version: VERSION });
   if (!read?.ok) return undefined;
-  return () => session.open(read.value, present(protocolOf(read.value), 'protocol of a valid text'));
+  return () => session.open(read.value.scenario, read.value.protocol);
 }

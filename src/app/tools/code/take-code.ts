@@ -1,16 +1,15 @@
 /** Applies typed code as an edit of the current run. If the code has problems, they are returned and the run stays. */
+
 import * as strings from '#strings/code.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { CODE_SEPARATOR, normalCode } from '../../../core/scenario/text/code.ts';
 import { printSettings } from '../../../core/scenario/text/print.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { advanceFor } from '../../../store/advance.ts';
+import { loadSubject } from '../../document/catalog/read-subject.ts';
 import { session } from '../../document/session/session.ts';
 
 /** How long a new run is computed before it is shown, in wall-clock ms. This catches code that fails at once. */
@@ -45,19 +44,15 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   latestCall += 1;
   const thisCall = latestCall;
   const text = `${printSettings(before.scenario, before.protocol)}\n${CODE_SEPARATOR}\n${code}`;
-  const missing = await loadFor(text);
-  if (missing.length > 0) return { kind: 'wrong', problems: missing };
-  const parsed = parseText(text, loaded);
-  if (!parsed.ok) return { kind: 'wrong', problems: parsed.error };
-  const protocol = protocolOf(parsed.value);
-  if (protocol === undefined) return { kind: 'shown' };
+  const read = await loadSubject(text);
+  if (!read.ok) return { kind: 'wrong', problems: read.error };
   if (thisCall !== latestCall || session.getState().lineage !== lineage) return { kind: 'shown' };
   const { cursor, window, simulation } = session.getState();
   // The run was edited elsewhere meanwhile.
   if (!isSameScenario(simulation.scenario, before.scenario)) return takeCode(code, anyway);
   const { comments } = before.scenario;
   const next = advanceFor(
-    begin({ ...parsed.value, ...(comments && { comments }) }, protocol),
+    begin({ ...read.value.scenario, ...(comments && { comments }) }, read.value.protocol),
     Math.max(cursor, window.to),
     TRIAL_MS,
   );

@@ -12,7 +12,7 @@ import { decodeLongLink, type LinkDamage } from '../../../core/scenario/link/rea
 import { LINK_START, repairPath } from '../../../core/scenario/repair/repair-link.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { loaded } from '../../../protocols/loading.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { isAnotherRun, type Lineage, newLineage } from '../../../store/lineage.ts';
 import {
@@ -30,6 +30,7 @@ import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { createSnapshots } from '../../base/browser/snapshots.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
+import { subjectOf } from '../../document/catalog/read-subject.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
 import { keepRuns } from '../../document/saving/autosave.ts';
 import { noteWork } from '../../document/saving/edited.ts';
@@ -114,10 +115,7 @@ function sideOf(part: string, place: string): Side {
     const opened = decodeLongLink(`#${text}`, loaded);
     if (!opened.ok) return problems(opened.error.problems);
     const { scenario, view, damage } = opened.value;
-    const protocol = protocolOf(scenario);
-    return protocol === undefined
-      ? problems([{ path: '', message: strings.noProtocolIsCalled(scenario.protocol) }])
-      : { scenario, protocol, ...view, damage };
+    return { ...subjectOf(scenario), ...view, damage };
   }
   const { path, view } = splitView(repairPath(`#/${text}`));
   const [protocol = '', name = ''] = path.slice('#/'.length).split('/');

@@ -7,12 +7,13 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { printSettings, printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { isSameLine, isSameScenario } from '../../../core/sim/staging/written.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { loaded } from '../../../protocols/loading.ts';
 import { newLineage } from '../../../store/lineage.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
 import type { Grade, GradingProgress } from '../../../teach/grade/grade-answer.ts';
 import { writeWork } from '../../base/browser/storage.ts';
 import { createJob } from '../../base/workers/job.ts';
+import { subjectOf } from '../../document/catalog/read-subject.ts';
 import { workOf } from '../../document/saving/edited.ts';
 import { savedIds } from '../../document/saving/runs-database.ts';
 import { session } from '../../document/session/session.ts';
@@ -161,8 +162,7 @@ export function checkWork(): Promise<void> {
 /** Shows the failing run with the learner's code, or restores the learner's run if nothing failed. Undoable. */
 export function showGrade({ failures: [failure], orders }: Grade, own: Scenario): void {
   const { simulation, opening, lineage } = session.getState();
-  const protocol = protocolOf(own);
-  if (protocol === undefined) return;
+  const { protocol } = subjectOf(own);
   if (failure === undefined) {
     if (!isSameScenario(own, simulation.scenario))
       session.replace(own, protocol, backToYourRun, { lineage, isReplaced: true });

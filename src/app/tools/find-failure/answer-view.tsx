@@ -4,12 +4,11 @@ import { useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/explore.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { goalWarning } from '../../../core/scenario/hints/goal-warning.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
 import { runToEnd } from '../../../core/sim/engine/simulation.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
+import { parseSubject } from '../../document/catalog/read-subject.ts';
 import { useExplore } from '../search-jobs/explore-run.ts';
 import { openState, useVerify } from '../search-jobs/verify-run.ts';
 import { type Answer, answerOf, looksForGoal, resultOf } from './answer.ts';
@@ -90,10 +89,8 @@ function States({ question }: AnswerProps) {
   const { protocol, scenario } = question;
   const open = (state: number) =>
     openState(state, (text, at) => {
-      const parsed = parseText(text, loaded);
-      const of = parsed.ok ? protocolOf(parsed.value) : undefined;
-      if (!parsed.ok || of === undefined) return;
-      openFound(runToEnd({ ...parsed.value, title: scenario.title }, of), at);
+      const read = parseSubject(text);
+      if (read.ok) openFound(runToEnd({ ...read.value.scenario, title: scenario.title }, read.value.protocol), at);
     });
   const isGoal = looksForGoal(question);
   const hasBars = graph === undefined && report.levels.length > 1 && report.answer !== 'found';

@@ -1,15 +1,15 @@
 /** The goal of a question, its start state, and the topic's questions to choose from. */
 
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import * as strings from '#strings/explore.ts';
 import { initialState } from '#strings/goal.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { questionsOf } from '../../../protocols/questions.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
+import { parseSubject } from '../../document/catalog/read-subject.ts';
 import { GoalEditor } from '../goals/goal-editor.tsx';
 import { StartEditor } from '../goals/start-editor.tsx';
 import styles from './question.module.css';
@@ -58,11 +58,10 @@ export function GoalFields({ question, children }: { readonly question: Question
 
 function TopicQuestions({ question }: { readonly question: Question }) {
   const { id } = question.protocol;
-  const [questions, setQuestions] = useState<readonly Question[]>([]);
+  // The panel works without them.
+  const { value: questions = [] } = useLoaded(() => loadQuestions(id), { input: id });
   // A reader who has a goal needs no examples.
   const [isOpen, setOpen] = useState(question.scenario.goal === undefined);
-  // The panel works without them.
-  useEffect(() => void loadQuestions(id).then(setQuestions, () => {}), [id]);
   if (questions.length === 0) return null;
   return (
     <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -90,8 +89,7 @@ async function loadQuestions(protocolId: string): Promise<readonly Question[]> {
   const texts = questionsOf(protocolId).map(({ text }) => text);
   await loadFor(...texts);
   return texts.flatMap((text) => {
-    const parsed = parseText(text, loaded);
-    const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
-    return parsed.ok && protocol !== undefined ? [questionOf('goal', parsed.value, protocol)] : [];
+    const read = parseSubject(text);
+    return read.ok ? [questionOf('goal', read.value.scenario, read.value.protocol)] : [];
   });
 }

@@ -4,14 +4,13 @@ import * as strings from '#strings/lesson-editor.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import { queryFor } from '../../../story/staging/name-event.ts';
 import type { Lesson, LessonStep, Look } from '../../../teach/lesson/lesson.ts';
 import { questionTimeOf, startOf } from '../../../teach/lesson/step-times.ts';
+import { parseSubject } from '../../document/catalog/read-subject.ts';
 import { sameGalleryRun } from '../../document/catalog/same-gallery-run.ts';
 import { session } from '../../document/session/session.ts';
 import { isTab, showView, useUi } from '../../document/session/ui.ts';
@@ -121,14 +120,14 @@ export function openStep(index: number): void {
 }
 
 export function showInWorkbench(step: LessonStep): void {
-  const parsed = step.run?.kind === 'text' ? parseText(step.run.text, loaded) : undefined;
-  const protocol = parsed?.ok === true ? protocolOf(parsed.value) : undefined;
-  if (parsed?.ok !== true || protocol === undefined) return session.tell(strings.theRunOfThisStep);
+  const read = step.run?.kind === 'text' ? parseSubject(step.run.text) : undefined;
+  if (!read?.ok) return session.tell(strings.theRunOfThisStep);
+  const { scenario, protocol } = read.value;
   const { simulation } = session.getState();
-  const isAlreadyOpen = printText(simulation.scenario, simulation.protocol) === printText(parsed.value, protocol);
+  const isAlreadyOpen = printText(simulation.scenario, simulation.protocol) === printText(scenario, protocol);
   session.play(false);
   if (isAlreadyOpen) session.seek(step.look.at ?? 0);
-  else session.open(parsed.value, protocol, step.look.at ?? 0);
+  else session.open(scenario, protocol, step.look.at ?? 0);
   useUi.setState({ pointedTo: step.look.highlight ?? [] });
   pointTo(step);
 }

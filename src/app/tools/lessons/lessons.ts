@@ -1,16 +1,17 @@
 /** Drives a lesson: moves between steps, checks answers, and opens each step's run in the session. */
 
 import * as strings from '#strings/lessons.ts';
+import { present } from '../../../core/base/assert.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { newLineage } from '../../../store/lineage.ts';
 import { keyOfStep } from '../../../teach/lesson/ids.ts';
 import { idOfStep, placeOfStep, stepIds } from '../../../teach/lesson/step-ids.ts';
 import { originOf } from '../../../teach/lesson/step-run.ts';
 import { questionTimeOf, startOf } from '../../../teach/lesson/step-times.ts';
 import { truthOf } from '../../../teach/lesson/truth.ts';
+import { subjectOf } from '../../document/catalog/read-subject.ts';
 import { isBegun, mergeProgress, NO_PROGRESS, type Progress } from '../../document/open/lesson-progress.ts';
 import { getOpen, showLesson } from '../../document/open/open.ts';
 import type { Answering, FoundLesson, OpenLesson } from '../../document/open/open-lesson.ts';
@@ -125,11 +126,10 @@ export function tryAgain(): void {
 function awaitAnswer(answering: Answering): void {
   const open = getOpen().lesson;
   const shown = open?.lesson.steps[open.step];
-  const protocol = open && protocolOf(open.scenario);
-  if (open === undefined || shown === undefined || protocol === undefined) return;
+  if (open === undefined || shown === undefined) return;
   const stretch = { from: startOf(open.lesson, open.step), until: questionTimeOf(open.lesson, open.step) };
   if (!isSameScenario(session.getState().simulation.scenario, open.scenario)) {
-    session.open(open.scenario, protocol, stretch.until);
+    session.open(open.scenario, subjectOf(open.scenario).protocol, stretch.until);
     pointTo(shown);
   }
   update({ answering, stretch, scenario: session.getState().simulation.scenario });
@@ -184,16 +184,13 @@ function playWhatIf(open: OpenLesson): void {
   const { answering, lesson, step } = open;
   const choice = whatIfChoice(open);
   if (choice?.run === undefined) return update({ answering });
-  const scenario = stepScenario(lesson, step, choice.run);
-  const protocol = scenario.ok ? protocolOf(scenario.value) : undefined;
-  if (!scenario.ok || protocol === undefined) {
+  const read = stepScenario(lesson, step, choice.run);
+  if (!read.ok) {
     update({ answering });
-    return showError(
-      scenario.ok ? strings.itsProtocolIsNotThere : strings.theRunOfStepCannot(step + 1, scenario.error),
-    );
+    return showError(strings.theRunOfStepCannot(step + 1, read.error));
   }
   const stretch = { from: choice.at ?? questionTimeOf(lesson, step), until: choice.until };
-  session.open(scenario.value, protocol, stretch.from);
+  session.open(read.value.scenario, read.value.protocol, stretch.from);
   update({ answering, stretch });
   playStretch(stretch, undefined);
 }
@@ -222,7 +219,7 @@ export function showSolution(): void {
 export function solutionOf(open: OpenLesson): Scenario | undefined {
   const solution = open.lesson.steps[open.step]?.task?.solution;
   const solved = solution && stepScenario(open.lesson, open.step, solution);
-  return solved?.ok ? solved.value : undefined;
+  return solved?.ok ? solved.value.scenario : undefined;
 }
 
 /** Takes in what other tabs have done in this lesson. */
@@ -262,11 +259,9 @@ function showStep(
   place: OpenLesson['place'] = 'story',
 ): string | undefined {
   const step = Math.min(Math.max(wanted, 0), lesson.steps.length - 1);
-  const shown = lesson.steps[step];
+  const shown = present(lesson.steps[step], 'step of the lesson');
   const parsedRun = stepScenario(lesson, step);
   if (!parsedRun.ok) return strings.theRunOfStepCannot(step + 1, parsedRun.error);
-  const protocol = protocolOf(parsedRun.value);
-  if (shown === undefined || protocol === undefined) return strings.itsProtocolIsNotThere;
   const open = getOpen().lesson;
   const continuesRun = open?.lesson === lesson && originOf(lesson, open.step) === originOf(lesson, step);
   const stretch = { from: startOf(lesson, step), until: shown.look.until };
@@ -274,7 +269,7 @@ function showStep(
   closePopover();
   // If the step continues the same run, reuse the computed trace.
   if (continuesRun && isSameScenario(session.getState().simulation.scenario, open.scenario)) session.seek(stretch.from);
-  else session.open(parsedRun.value, protocol, stretch.from);
+  else session.open(parsedRun.value.scenario, parsedRun.value.protocol, stretch.from);
   const { scenario } = session.getState().simulation;
   update(
     {},

@@ -1,10 +1,17 @@
 /** The scenario text that is typed and not applied yet. */
+
 import { create } from 'zustand';
-import type { Problem } from '../../../core/base/result.ts';
+import * as strings from '#strings/scenario.ts';
+import { ok, type Problem } from '../../../core/base/result.ts';
+import { normalScenario } from '../../../core/scenario/normal.ts';
+import { printCommented } from '../../../core/scenario/text/comments.ts';
+import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
+import { isAnotherRun, newLineage } from '../../../store/lineage.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
 import { type Draft, dropDraft, heldDraft, holdDraft } from '../../base/browser/drafts.ts';
+import { readTyped } from '../../document/catalog/read-typed.ts';
 import { keepRunDraft, runField } from '../../document/open/run-drafts.ts';
 import { session } from '../../document/session/session.ts';
-import { applyText } from './apply-text.ts';
 
 interface Typed {
   readonly text: string;
@@ -72,16 +79,31 @@ export async function applyTyped(): Promise<void> {
   const { opening, text } = typed;
   // Ignore the result if the user has typed more in the meantime.
   const isCurrent = () => useTyped.getState()[opening]?.text === text;
-  await applyText(text, {
-    onProblems: (problems) => {
-      if (!isCurrent()) return;
-      if (problems.length === 0) dropDraft(runField('text', opening));
-      useTyped.setState({ [opening]: { ...typed, problems, taken: problems.length === 0 } });
-    },
-    onWarnings: (warnings, printed) => useWarnings.setState({ warnings, text: printed }),
-    onSame: () => isCurrent() && discardOf(opening),
-  });
+  const read = await readTyped(text, parseNewScenario);
+  if (!isCurrent()) return;
+  if (!read.ok) useTyped.setState({ [opening]: { ...typed, problems: read.error, taken: false } });
+  else if (session.getState().opening === opening) apply(typed, read.value, read.value.warnings);
   if (!useTyped.getState()[opening]?.problems.length) return;
   const { openIfSequence } = await import('../../document/navigation/open-sequence.ts');
   if ((await openIfSequence(text)) && isCurrent()) discardOf(opening);
+}
+
+/** Makes the text one undoable edit, unless it says what the run's text says. */
+function apply(typed: Typed, read: Subject, warnings: readonly Problem[]): void {
+  const { opening } = typed;
+  const { scenario, protocol } = session.getState().simulation;
+  // Changed code yields a different protocol.
+  const other = read.protocol;
+  const normal = other === protocol ? normalScenario(read.scenario, other) : ok(read.scenario);
+  useTyped.setState({ [opening]: { ...typed, problems: normal.ok ? [] : normal.error, taken: normal.ok } });
+  if (!normal.ok) return;
+  dropDraft(runField('text', opening));
+  const text = printCommented(normal.value, other);
+  useWarnings.setState({ warnings, text });
+  if (text === printCommented(scenario, protocol)) return discardOf(opening);
+  const isAnother = isAnotherRun({ scenario, protocol }, { scenario: normal.value, protocol: other });
+  const lineage = isAnother ? newLineage() : session.getState().lineage;
+  if (other === protocol)
+    session.edit(() => ({ comments: [], ...normal.value }), strings.editTheText, { isExact: true, lineage });
+  else session.replace(normal.value, other, strings.editTheText, { lineage });
 }

@@ -14,11 +14,9 @@ import { present } from '../../../core/base/assert.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
-import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { loadMistakeRuns } from '../../../protocols/mistake-runs.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
+import { loadSubject } from '../../document/catalog/read-subject.ts';
 
 export interface ExploreRequest {
   /** The scenario to begin from, as text. */
@@ -55,12 +53,9 @@ let opened: ReturnType<typeof open> | undefined;
 let breaking: ReturnType<typeof openBreaking> | undefined;
 
 async function read(text: string) {
-  const [missing] = await loadFor(text);
-  if (missing !== undefined) throw new Error(missing.message);
-  const parsed = parseText(text, loaded);
-  const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
-  if (!parsed.ok || protocol === undefined) throw new Error(strings.whatWasAskedForDoes);
-  return { base: parsed.value, protocol };
+  const subject = await loadSubject(text);
+  if (!subject.ok) throw new Error(subject.error[0]?.message);
+  return { base: subject.value.scenario, protocol: subject.value.protocol };
 }
 
 async function open({ text, own, targets: wanted, space }: ExploreRequest) {

@@ -13,11 +13,9 @@ import { runTo } from '../../../analysis/verify/to-scenario.ts';
 import { type Helper, type Host, helperFor, type SearchOutcome } from '../../../analysis/verify/together.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
-import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { loadFor } from '../../../protocols/load-for.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
+import { loadSubject } from '../../document/catalog/read-subject.ts';
 import type { ExploreResult } from './explore-worker.ts';
 
 export interface VerifyRequest {
@@ -49,15 +47,11 @@ export type VerifyApi = typeof api;
 expose(api);
 
 async function read({ text, codeLine, claim, limits }: VerifyRequest): Promise<ReadyTask> {
-  const [missing] = await loadFor(text);
-  const parsed = parseText(text, loaded);
-  const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
-  if (missing !== undefined) throw new Error(missing.message);
-  if (!parsed.ok) throw new Error(parsed.error[0]?.message);
-  if (protocol === undefined) throw new Error(strings.noSuchProtocol);
-  const { code } = parsed.value;
-  const scenario =
-    code === undefined ? parsed.value : { ...parsed.value, code: { ...code, line: codeLine ?? code.line } };
+  const subject = await loadSubject(text);
+  if (!subject.ok) throw new Error(subject.error[0]?.message);
+  const { scenario: parsed, protocol } = subject.value;
+  const { code } = parsed;
+  const scenario = code === undefined ? parsed : { ...parsed, code: { ...code, line: codeLine ?? code.line } };
   const ready = readyTask({ scenario, protocol, claim, limits });
   if (!ready.ok) throw new Error(isOnlyForRuns(protocol, claim) ? strings.onlyRunsShowThis : ready.error);
   return ready.value;

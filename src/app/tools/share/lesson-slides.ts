@@ -8,7 +8,6 @@ import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Shade } from '../../../draw/palette.ts';
 import { type Illustrator, illustrator, type Shot } from '../../../media/illustrator.ts';
 import { type Deck, type Format, type Slide, slidePicture } from '../../../media/slides.ts';
-import { protocolOf } from '../../../protocols/loading.ts';
 import { toEnd } from '../../../store/advance.ts';
 import { drawingIdOf, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
@@ -42,9 +41,9 @@ export function* lessonSlides(
   let run: Simulation | undefined;
   for (const [index, step] of lesson.steps.entries()) {
     if (run === undefined || step.run !== undefined) {
-      const begun = beginRun(lesson, index);
-      if (!begun.ok) return fail(strings.stepHasError(index + 1, begun.error));
-      run = yield* toEnd(begun.value);
+      const read = stepScenario(lesson, index);
+      if (!read.ok) return fail(strings.stepHasError(index + 1, read.error));
+      run = yield* toEnd(begin(read.value.scenario, read.value.protocol));
       illustrators.clear();
     }
     const views = viewsOfStep(lesson, index, run, true);
@@ -69,13 +68,6 @@ export function* lessonSlides(
     slides.push({ ...recap, picture: undefined, link: linkToStep() });
   }
   return ok({ slides, omitted: 0 });
-}
-
-function beginRun(lesson: Lesson, step: number): Result<Simulation, string> {
-  const scenario = stepScenario(lesson, step);
-  if (!scenario.ok) return scenario;
-  const protocol = protocolOf(scenario.value);
-  return protocol === undefined ? fail(strings.protocolNotLoaded) : ok(begin(scenario.value, protocol));
 }
 
 /** The step's own slide and, after a question, its answer over how the run goes on. */

@@ -78,7 +78,7 @@ function bringIntoView(element: HTMLElement | null): void {
 }
 
 /** The hash of the whole run. It appears when it has been computed. */
-function TraceDigest() {
+export function TraceDigest() {
   const run = useWholeRun();
   return (
     <span className={controls.value} data-testid="hash">

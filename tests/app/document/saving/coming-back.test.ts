@@ -1,5 +1,7 @@
 /** What a run has when the user comes back to it: its place, and its steps of Undo. */
+
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { applyText } from '../../../support/apply-text.ts';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 
 beforeEach(startBrowser);
@@ -64,8 +66,7 @@ describe('after a reload', () => {
     const tab = newTab();
     const first = await load(tab);
     await first.edit('Mine');
-    const { applyText } = await import('../../../../src/app/tools/scenario/apply-text.ts');
-    await applyText('chain\ntitle "Other"', { onProblems() {}, onWarnings() {}, onSame() {} });
+    await applyText('chain\ntitle "Other"');
     await first.saved();
     tab.fire('pagehide');
     const page = await load(tab);
@@ -78,9 +79,7 @@ describe('after a reload', () => {
   it('Undo brings back comments', async () => {
     const tab = newTab();
     const first = await load(tab);
-    const { applyText } = await import('../../../../src/app/tools/scenario/apply-text.ts');
-    for (const text of ['# why\nraft seed=2', 'raft seed=3'])
-      await applyText(text, { onProblems() {}, onWarnings() {}, onSame() {} });
+    for (const text of ['# why\nraft seed=2', 'raft seed=3']) await applyText(text);
     await first.saved();
     tab.fire('pagehide');
     const page = await load(tab);

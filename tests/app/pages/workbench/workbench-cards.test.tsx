@@ -94,7 +94,7 @@ describe('Share', () => {
     vi.doUnmock('radix-ui');
     const said = renderToStaticMarkup(<ShareTabs />);
     expect(said).toMatch(/value="http:\/\/localhost\/#v1\/%23check=\w+;raft_seed=7/);
-    const { TraceDigest } = await import('../../../../src/app/tools/share/trace-digest.tsx');
+    const { TraceDigest } = await import('../../../../src/app/tools/share/more-panel.tsx');
     expect(renderToStaticMarkup(<TraceDigest />)).toContain('data-testid="hash">Computing…');
   });
 });

@@ -1,6 +1,8 @@
 /** A run that takes the place of another never overwrites its record. */
+
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { addFault, setSeed } from '../../../../src/store/edits.ts';
+import { applyText } from '../../../support/apply-text.ts';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 
 beforeEach(startBrowser);
@@ -62,8 +64,7 @@ describe('an applied text', () => {
     const page = await load(newTab());
     await page.visit('#v1/raft;@1s_crash_S1;@2s_crash_S2;@3s_crash_S3');
     await page.edit('Mine');
-    const { applyText } = await import('../../../../src/app/tools/scenario/apply-text.ts');
-    await applyText(text, { onProblems: (found) => expect(found).toEqual([]), onWarnings() {}, onSame() {} });
+    await applyText(text);
     expect(await page.saved()).toHaveLength(count);
   });
 });
