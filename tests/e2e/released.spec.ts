@@ -21,7 +21,7 @@ test('unfinished answers are in their fields, and a sheet offers both branches',
   await page.goto(`./${new URL(file('order-branch.link')).hash}`);
   const branch = page.getByRole('combobox', { name: 'Branch of choice 1' });
   await expect(branch.getByRole('option')).toHaveText(['alt 1/2: in stock', 'alt 2/2: sold out']);
-  await expect(branch).toHaveValue('alt 2/2: sold out');
+  await expect(branch.getByRole('option', { selected: true })).toHaveText('alt 2/2: sold out');
 });
 
 test('a hint still makes S2 the leader of its log', async ({ page }) => {

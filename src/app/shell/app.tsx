@@ -5,6 +5,7 @@ import * as strings from '#strings/shell.ts';
 import { DIAGRAM_FIGURE } from '../../story/figure-titles.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
+import { useListener } from '../../views/ui/use-listener.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { runPlayback } from '../base/browser/playback.ts';
 import { FailureBoundary } from '../base/controls/failure-boundary.tsx';
@@ -12,19 +13,19 @@ import { keepAddress } from '../document/navigation/keep-address.ts';
 import { useOpen, usePage } from '../document/open/open.ts';
 import { restorePlace } from '../document/open/place.ts';
 import { onLinkClick } from '../document/open/trail.ts';
-import { session, useSession } from '../document/session/session.ts';
+import { useSession } from '../document/session/session.ts';
 import { shownPlayer } from '../document/session/shown-player.ts';
 import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
-import { NotKept, SaveAll } from '../pages/layout/not-kept.tsx';
+import { NotKept } from '../pages/layout/not-kept.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
 import { preloadLaterParts } from '../player/frame/later-parts.ts';
 import { isInCourse } from '../tools/lms/in-course.ts';
 import { ShareDialog } from '../tools/share/share-dialog.tsx';
 import { LoadingPalette } from '../tools/site-search/loading-palette.tsx';
 import styles from './app.module.css';
-import { listenForFileDrops } from './files/file-drop.ts';
+import { useFileDrops } from './files/file-drop.ts';
 import { Notices } from './notices.tsx';
 import { Pages } from './pages.tsx';
 import { followAddress } from './routes/routes.ts';
@@ -55,35 +56,23 @@ export function App() {
   useEffect(() => void (isRunPage || preloadLaterParts()), [isRunPage]);
   useEffect(restorePlace, []);
   useEffect(followEdits, []);
-  useEffect(() => {
-    const stops = EMBEDDED ? [followSystemTheme()] : [followSystemTheme(), showComparisons(), listenForFileDrops()];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, []);
+  useEffect(followSystemTheme, []);
+  useEffect(() => (EMBEDDED ? undefined : showComparisons()), []);
+  useFileDrops();
   return (
     <FailureBoundary what={strings.page}>
-      <SaveAll value={saveAll}>
-        <div className={`${controls.column} ${styles.page}`} onClickCapture={onLinkClick}>
-          {/* A frame saves no runs, and in a course the host keeps the answers. */}
-          {(!EMBEDDED || (page.kind === 'practice' && !isInCourse())) && <NotKept />}
-          {!isRunPage && !FILL_THE_HEADER.includes(page.kind) && <Header />}
-          {(!isRunPage || EMBEDDED) && <CurrentInputNote />}
-          <Pages page={page} />
-          {(page.kind === 'workbench' || hasPageRun) && <Popover />}
-          <MenuAhead isWorkbench={page.kind === 'workbench'} />
-          <Notices key={page.kind} />
-          <Dialogs />
-        </div>
-      </SaveAll>
+      <div className={`${controls.column} ${styles.page}`} onClickCapture={onLinkClick}>
+        {/* A frame saves no runs, and in a course the host keeps the answers. */}
+        {(!EMBEDDED || (page.kind === 'practice' && !isInCourse())) && <NotKept />}
+        {!isRunPage && !FILL_THE_HEADER.includes(page.kind) && <Header />}
+        {(!isRunPage || EMBEDDED) && <CurrentInputNote />}
+        <Pages page={page} />
+        {(page.kind === 'workbench' || hasPageRun) && <Popover />}
+        <MenuAhead isWorkbench={page.kind === 'workbench'} />
+        <Notices key={page.kind} />
+        <Dialogs />
+      </div>
     </FailureBoundary>
-  );
-}
-
-function saveAll(): void {
-  import('../pages/your-runs/export-all.ts').then(
-    ({ exportAll }) => exportAll(),
-    () => session.tell(strings.pageNotLoaded),
   );
 }
 
@@ -108,11 +97,7 @@ function Popover() {
 
 /** Escape closes the popover even before its code has loaded. */
 function LoadingPopover() {
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && closePopover();
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, []);
+  useListener('keydown', ({ key }) => key === 'Escape' && closePopover());
   return null;
 }
 

@@ -6,6 +6,7 @@ import { close, undo } from '#strings/shell.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { lastChanges } from '../../store/last-changes.ts';
 import { plannedRun } from '../../store/live.ts';
+import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { Button } from '../base/controls/button.tsx';
 import { session, useSession } from '../document/session/session.ts';
 import styles from './notices.module.css';
@@ -25,10 +26,7 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
   const [isRead, setRead] = useState(false);
   const texts = [...new Set(steps.toReversed().flatMap((step) => step.texts))];
   const text = texts.join(' ');
-  useEffect(() => {
-    const timer = text === '' || isRead ? undefined : setTimeout(hide, SHOWN_MS);
-    return () => clearTimeout(timer);
-  }, [text, isRead, hide]);
+  useTimeout(text !== '' && !isRead && SHOWN_MS, hide, [text]);
   if (text === '') return null;
   const end = () => {
     setRead(false);
@@ -68,7 +66,6 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
 /** The edits whose changes are shown, oldest first, and the function that hides them. */
 function useSteps(first: Scenario): readonly [readonly Step[], () => void] {
   const [steps, setSteps] = useState(() => stepsSince(first));
-  const [hide] = useState(() => () => setSteps([]));
   const before = useSession(({ past }) => past.at(-1)?.scenario);
   const ended = useSession((state) => {
     const run = plannedRun(state, state.dragBase);
@@ -85,7 +82,7 @@ function useSteps(first: Scenario): readonly [readonly Step[], () => void] {
       return before && texts.length > 0 ? [...kept, { before, texts }] : kept;
     });
   }, [before, ended]);
-  return [steps, hide];
+  return [steps, () => setSteps([])];
 }
 
 /** The edits that were followed by another one while this code was loading. */

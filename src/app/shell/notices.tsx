@@ -6,6 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Session } from '../../store/session.ts';
 import controls from '../../views/ui/controls.module.css';
 import { extra } from '../../views/ui/lazy.tsx';
+import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { Button } from '../base/controls/button.tsx';
 import { useOpen } from '../document/open/open.ts';
@@ -29,11 +30,7 @@ export function Notices() {
     [],
   );
   const [hidden, setHidden] = useState(notice);
-  useEffect(() => {
-    if (notice === undefined) return;
-    const timer = setTimeout(() => setHidden(notice), SHOWN_MS);
-    return () => clearTimeout(timer);
-  }, [notice]);
+  useTimeout(notice !== undefined && SHOWN_MS, () => setHidden(notice), [notice]);
   const isPresented = useOpen((state) => state.isPresenting);
   const isRecorded = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
   const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');

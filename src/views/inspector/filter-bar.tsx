@@ -1,8 +1,10 @@
 /** The event list's filter controls, for words, process and kind of event. */
+
 import * as strings from '#strings/event-details.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import controls from '../ui/controls.module.css';
-import { type EventFilter, GROUPS, type KindGroup } from './event-filter.ts';
+import { plainOptions, Select } from '../ui/select.tsx';
+import { type EventFilter, GROUPS } from './event-filter.ts';
 import styles from './event-list.module.css';
 
 export interface FilterBarProps {
@@ -22,19 +24,15 @@ export function FilterBar({ filter, lanes, timeless, shown, all, onChange, onFol
     <div className={styles.filters}>
       {timeless && <SearchField words={filter.words ?? ''} onChange={(words) => onChange({ ...filter, words })} />}
       <ProcessField lanes={lanes} process={filter.process} onChange={(process) => onChange({ ...filter, process })} />
-      <select
+      <Select
         aria-label={strings.kindOfEvent}
         value={filter.group ?? ''}
-        // The options below are groups or empty.
-        onChange={(event) => onChange({ ...filter, group: (event.target.value || undefined) as KindGroup | undefined })}
-      >
-        <option value="">{strings.allKinds}</option>
-        {GROUPS.filter(({ id }) => !timeless || id === 'messages' || id === 'steps').map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
+        choices={[
+          { id: '', title: strings.allKinds },
+          ...GROUPS.filter(({ id }) => !timeless || id === 'messages' || id === 'steps'),
+        ]}
+        onChoose={(id) => onChange({ ...filter, group: id || undefined })}
+      />
       {onFollow === undefined ? (
         <span className={`${controls.small} ${styles.tally}`}>
           {shown === all ? strings.countEvents(all) : strings.shownOf(shown, all)}
@@ -78,17 +76,11 @@ interface ProcessFieldProps {
 
 export function ProcessField({ lanes, process, onChange }: ProcessFieldProps) {
   return (
-    <select
+    <Select
       aria-label={strings.process}
       value={process ?? ''}
-      onChange={(event) => onChange(event.target.value || undefined)}
-    >
-      <option value="">{strings.allProcesses}</option>
-      {lanes.map((id) => (
-        <option key={id} value={id}>
-          {id}
-        </option>
-      ))}
-    </select>
+      choices={[{ id: '', title: strings.allProcesses }, ...plainOptions(lanes)]}
+      onChoose={(id) => onChange(id || undefined)}
+    />
   );
 }

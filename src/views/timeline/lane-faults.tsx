@@ -1,15 +1,6 @@
 /** Handles on the faults that the lanes draw. They are for pointers: the keyboard has the fault track. */
 
-import {
-  createContext,
-  memo,
-  type PointerEvent,
-  type RefObject,
-  useContext,
-  useEffect,
-  useEffectEvent,
-  useRef,
-} from 'react';
+import { createContext, memo, type PointerEvent, type RefObject, useContext, useRef } from 'react';
 import { forGood } from '#strings/timeline-labels.ts';
 import { type Box, boundsOf, padded } from '../../core/base/geometry.ts';
 import { timeText } from '../../core/base/words.ts';
@@ -19,6 +10,7 @@ import { type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { isPinned } from '../../draw/timeline/faults/fault-clips.ts';
 import type { FaultGrip } from '../../draw/timeline/faults/fault-grips.ts';
 import { isDividing } from '../../draw/timeline/faults/walls.ts';
+import { useListener } from '../ui/use-listener.ts';
 import { type LineClip, lineClip } from './fault-track/line-clips.ts';
 import { useClipDrag } from './fault-track/use-clip-drag.ts';
 import type { Extent } from './fault-track/use-held-box.ts';
@@ -88,7 +80,8 @@ function LaneFault({ fault, index, grip, passOn, ...props }: LaneFaultProps) {
   const extentOf = (line: Line) => heldExtent(lineClip(line, index, 0, duration), scale);
   const options = { ...props, clip, open, isFixed, heldBox, extentOf, onDragging: () => {} };
   const { held, handlers } = useClipDrag(element, options);
-  useSecondFinger(handlers.onPointerCancel);
+  // A second finger turns the press into a pinch.
+  useListener('pointerdown', ({ isPrimary }) => isPrimary || handlers.onPointerCancel());
   const place = useRef<Box>(undefined);
   if (grip !== undefined) place.current = boundsOf(grip.boxes.length > 0 ? grip.boxes : grip.labels);
   const onPointerDown = (event: PointerEvent) => {
@@ -161,14 +154,4 @@ function Held({ ref, clip, place, scale }: HeldProps) {
 function heldExtent({ from, to }: LineClip, scale: TimeScale): Extent {
   const x = Math.max(xOf(scale, from), -2);
   return { x, width: Math.min(xOf(scale, to), scale.width + 2) - x };
-}
-
-/** A second finger turns the press into a pinch. */
-function useSecondFinger(cancel: () => void): void {
-  const onDown = useEffectEvent(({ isPrimary }: globalThis.PointerEvent) => isPrimary || cancel());
-  useEffect(() => {
-    const listening = new AbortController();
-    addEventListener('pointerdown', (event) => onDown(event), { signal: listening.signal });
-    return () => listening.abort();
-  }, []);
 }

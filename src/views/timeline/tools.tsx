@@ -7,6 +7,7 @@ import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
 import { extentOf } from '../../draw/timeline/axes/plane.ts';
 import { isToScale } from '../../draw/timeline/axes/scale.ts';
 import { foldWords, MIN_FOLD_WIDTH } from '../../draw/timeline/excerpt/folds.ts';
+import { Select } from '../ui/select.tsx';
 import type { TimelineProps } from './timeline-props.ts';
 import styles from './tools.module.css';
 import { ToolsPlace } from './tools-place.ts';
@@ -22,19 +23,13 @@ export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
   const line = (
     <div className={styles.tools} style={{ height: place ? undefined : diagram.tools }} data-grip>
       {onClocks && (
-        <select
+        <Select
           aria-label={strings.logicalClocks}
           title={strings.logicalClocks}
           value={clock ?? 'none'}
-          onChange={({ target }) => onClocks(kinds.find((kind) => kind === target.value) ?? 'none')}
-        >
-          <option value="none">{strings.clocks}</option>
-          {kinds.map((kind) => (
-            <option key={kind} value={kind}>
-              {TITLES[kind]}
-            </option>
-          ))}
-        </select>
+          choices={[{ id: 'none', title: strings.clocks }, ...kinds.map((id) => ({ id, title: TITLES[id] }))]}
+          onChoose={onClocks}
+        />
       )}
       {onTrueTime && (
         <button

@@ -1,7 +1,9 @@
 /** A drag hook. It captures the pointer until it is released or cancelled, or Escape is pressed. */
-import { type PointerEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
+
+import { type PointerEvent, useRef, useState } from 'react';
 import { afterLongPress } from './long-press.ts';
 import { screenScale } from './on-screen.ts';
+import { useListener } from './use-listener.ts';
 
 /** A press that moves less than this is a click, in screen pixels. Touch needs more tolerance. */
 const SLACK = { mouse: 4, touch: 8 } as const;
@@ -52,7 +54,13 @@ export function useDrag<Grip>(options: DragOptions<Grip>) {
     const last = release();
     if (last?.moved === true) onCancel?.(last.grip);
   };
-  useEscape(dragged !== undefined && onCancel !== undefined, cancel);
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    cancel();
+  };
+  useListener('keydown', dragged !== undefined && onCancel !== undefined && onKey, { capture: true });
 
   const onPointerDown = (event: PointerEvent) => {
     if (event.button !== 0 || !event.isPrimary) return;
@@ -92,20 +100,4 @@ export function useDrag<Grip>(options: DragOptions<Grip>) {
     if (last !== undefined) onDrop?.(last.grip, last.moved, event);
   };
   return { dragged, cancel, handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel: cancel } };
-}
-
-/** Escape cancels the drag and does not propagate. */
-function useEscape(active: boolean, cancel: () => void): void {
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== 'Escape') return;
-    event.preventDefault();
-    event.stopPropagation();
-    cancel();
-  });
-  useEffect(() => {
-    if (!active) return;
-    const listen = (event: KeyboardEvent) => onKey(event);
-    window.addEventListener('keydown', listen, true);
-    return () => window.removeEventListener('keydown', listen, true);
-  }, [active]);
 }

@@ -1,7 +1,9 @@
 /** How much of a long run is computed, with a button that stops or continues the computation. */
-import { useEffect, useState } from 'react';
+
+import { useState } from 'react';
 import * as strings from '#strings/controls.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { useTimeout } from '../../../views/ui/use-timeout.ts';
 import { Button } from './button.tsx';
 import styles from './compute-progress.module.css';
 
@@ -29,10 +31,7 @@ function Progress({
   onContinue,
 }: Omit<ComputeProgressProps, 'runs'> & { readonly run: Simulation }) {
   const [isSlow, setSlow] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setSlow(true), SHOW_AFTER_MS);
-    return () => clearTimeout(timer);
-  }, []);
+  useTimeout(SHOW_AFTER_MS, () => setSlow(true));
   if (!isSlow && !isStopped) return null;
   const percent = Math.floor((100 * Math.max(run.reached, 0)) / run.scenario.duration);
   return (

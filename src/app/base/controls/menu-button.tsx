@@ -1,6 +1,9 @@
 /** A button for a menu, whose code may be lazy-loaded when it is first opened. */
+
+import { ChevronDown } from 'lucide-react';
 import { type ComponentType, type ReactNode, type RefObject, useRef, useState } from 'react';
 import * as strings from '#strings/controls.ts';
+import controls from '../../../views/ui/controls.module.css';
 import { FailureBoundary } from './failure-boundary.tsx';
 import styles from './menu-button.module.css';
 
@@ -47,5 +50,14 @@ export function MenuButton({ name, opens = 'menu', className, Menu, children }: 
         </FailureBoundary>
       )}
     </span>
+  );
+}
+
+export function LabelledMenu({ label, Menu }: { readonly label: string } & Pick<MenuButtonProps, 'Menu'>) {
+  return (
+    <MenuButton className={controls.button} Menu={Menu}>
+      {label}
+      <ChevronDown size={14} aria-hidden="true" />
+    </MenuButton>
   );
 }

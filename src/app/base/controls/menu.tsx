@@ -39,3 +39,19 @@ export function Menu({ name, side, opener, onClose, children }: Props) {
     </DropdownMenu.Root>
   );
 }
+
+interface MenuItemProps {
+  readonly title: ReactNode;
+  /** Below the title. */
+  readonly hint?: string | undefined;
+  readonly onSelect: (event: Event) => void;
+}
+
+export function MenuItem({ title, hint, onSelect }: MenuItemProps) {
+  return (
+    <DropdownMenu.Item className={styles.item} onSelect={onSelect}>
+      {title}
+      {hint !== undefined && <span className={styles.hint}>{hint}</span>}
+    </DropdownMenu.Item>
+  );
+}

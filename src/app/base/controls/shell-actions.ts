@@ -9,9 +9,11 @@ export interface ShellActions {
   readonly tell: (text: string) => void;
   /** Copies the link of the shown run. */
   readonly copyLink: () => void;
+  /** Saves the file of "Export all", which has the work of all pages. */
+  readonly saveAll: () => void;
   /** Opens files on the page that suits their content. */
   readonly openFiles: (files: readonly File[], expected: ExpectedFile) => void;
 }
 
 /** Outside the shell, such as in the window of the speaker's notes, they do nothing. */
-export const Shell = createContext<ShellActions>({ tell() {}, copyLink() {}, openFiles() {} });
+export const Shell = createContext<ShellActions>({ tell() {}, copyLink() {}, saveAll() {}, openFiles() {} });

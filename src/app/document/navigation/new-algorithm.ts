@@ -1,10 +1,4 @@
-/** Opens the editor with a new algorithm. */
-import { pageNotLoaded } from '#strings/shell.ts';
-import { session } from '../session/session.ts';
-
+import { whenLoaded } from '../session/when-loaded.ts';
 export function newAlgorithm(): void {
-  import('./open-text.ts').then(
-    ({ openBuiltIn }) => openBuiltIn(),
-    () => session.tell(pageNotLoaded),
-  );
+  whenLoaded(import('./open-text.ts'), ({ openBuiltIn }) => openBuiltIn());
 }

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
-import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { useTextDraft } from '../../base/browser/use-drafts.ts';
+import { ProblemList } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { readTyped } from '../../document/catalog/read-typed.ts';
 import { backToWork, openRun } from '../../document/navigation/open-run.ts';
@@ -34,11 +34,7 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
         {strings.thisLabel} {hash.startsWith('#/yours/') ? strings.run : strings.link} {strings.cannotBeOpened}
       </h1>
       <div role="alert" data-testid="problems">
-        <ul className={controls.problems}>
-          {problems.map((problem) => (
-            <li key={problemText(problem)}>{problemText(problem)}</li>
-          ))}
-        </ul>
+        <ProblemList problems={problems} />
       </div>
       {!hash.startsWith('#/yours/') && <p className={controls.hint}>{strings.linksGetCut}</p>}
       {failure.text === '' ? (

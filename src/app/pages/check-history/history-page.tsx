@@ -11,6 +11,7 @@ import { OperationTable } from '../../../views/history/operation-table.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
@@ -123,11 +124,7 @@ function Outcome() {
         )}
       </div>
       <HistorySettings />
-      {status === 'failed' && (
-        <p className={controls.error} role="alert">
-          {error.startsWith(run.name) ? error : `${run.name}: ${error}`}
-        </p>
-      )}
+      {status === 'failed' && <Alert>{error.startsWith(run.name) ? error : `${run.name}: ${error}`}</Alert>}
       {status === 'running' && history === undefined && <p role="status">{strings.reading(run.name)}</p>}
       {status !== 'failed' &&
         history !== undefined &&

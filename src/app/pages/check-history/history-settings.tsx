@@ -1,7 +1,9 @@
 /** Settings for checking a history: the run within a folder, the data type and the initial value. */
+
 import * as strings from '#strings/history.ts';
 import { HISTORY_OBJECTS, type HistoryObject } from '../../../core/check/recorded-history.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { type Option, Select } from '../../../views/ui/select.tsx';
 import styles from './history-page.module.css';
 import { check, useHistory } from './history-run.ts';
 
@@ -17,6 +19,11 @@ export const OBJECT_NAMES: Readonly<Record<HistoryObject, string>> = {
   txn: strings.objectTransactions,
 };
 
+const OBJECTS: readonly Option<HistoryObject | ''>[] = [
+  { id: '', title: strings.toldFromTheOperations },
+  ...HISTORY_OBJECTS.map((id) => ({ id, title: OBJECT_NAMES[id] })),
+];
+
 export function HistorySettings() {
   const { runs, run, options } = useHistory();
   return (
@@ -24,34 +31,20 @@ export function HistorySettings() {
       {run !== undefined && runs.length > 1 && (
         <label>
           <span className={controls.label}>{strings.oneOfRuns(runs.length)}</span>
-          <select
+          <Select
             value={runs.indexOf(run)}
-            onChange={({ target }) => check({ run: runs[Number(target.value)], options: {} })}
-          >
-            {runs.map(({ name }, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: names may repeat, and runs never move
-              <option key={index} value={index}>
-                {name}
-              </option>
-            ))}
-          </select>
+            choices={runs.map(({ name }, id) => ({ id, title: name }))}
+            onChoose={(id) => check({ run: runs[id], options: {} })}
+          />
         </label>
       )}
       <label>
         <span className={controls.label}>{strings.dataType}</span>
-        <select
+        <Select
           value={options.object ?? ''}
-          onChange={({ target }) =>
-            check({ options: { ...options, object: HISTORY_OBJECTS.find((one) => one === target.value) } })
-          }
-        >
-          <option value="">{strings.toldFromTheOperations}</option>
-          {HISTORY_OBJECTS.map((object) => (
-            <option key={object} value={object}>
-              {OBJECT_NAMES[object]}
-            </option>
-          ))}
-        </select>
+          choices={OBJECTS}
+          onChoose={(id) => check({ options: { ...options, object: id || undefined } })}
+        />
       </label>
       <label>
         <span className={controls.label}>{strings.firstValue}</span>

@@ -7,11 +7,11 @@ import { diffLines, shortened } from '../../../core/base/line-diff.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { printCommented } from '../../../core/scenario/text/comments.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
-import { problemText } from '../../../store/in-english.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { useTextDraft } from '../../base/browser/use-drafts.ts';
+import { ProblemList } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { readTyped } from '../../document/catalog/read-typed.ts';
 import { RUN_NAMES, setComparedRun } from '../../tools/compare/compare.ts';
@@ -94,13 +94,7 @@ function TextEditor({ store, side, text, onClose }: TextEditorProps) {
         value={draft}
         onChange={({ target }) => setDraft(target.value)}
       />
-      {problems.length > 0 && (
-        <ul role="alert" className={controls.problems}>
-          {problems.map((problem) => (
-            <li key={problemText(problem)}>{problemText(problem)}</li>
-          ))}
-        </ul>
-      )}
+      {problems.length > 0 && <ProblemList role="alert" problems={problems} />}
       <div className={controls.row}>
         <Button look="primary" onClick={run}>
           {strings.runThisText}

@@ -5,7 +5,7 @@ import * as strings from '#strings/courses.ts';
 import type { Chapter, Course, Item } from '../../../teach/course/course.ts';
 import * as edit from '../../../teach/course/edit-course.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import { kindName, numbered } from '../../tools/site-search/course-names.ts';
 import { AddItem } from './add-item.tsx';
 import page from './course.module.css';
@@ -46,10 +46,6 @@ export function ChapterEditor({ course, chapter, at, change }: ChapterEditorProp
     change(edit.changeChapter(course, at, { items: [...chapter.items, item] }), {
       says: strings.added(titleOfItem(item)),
     });
-  const stopAdding = () => {
-    setAdding(false);
-    setTimeout(() => document.getElementById(addId(at))?.focus()); // after the dialog has released the focus
-  };
   return (
     <section className={`${controls.card} ${styles.chapter}`} aria-label={name}>
       <div className={styles.line}>
@@ -67,13 +63,19 @@ export function ChapterEditor({ course, chapter, at, change }: ChapterEditorProp
       {chapter.lacks.length > 0 && (
         <div className={styles.line}>
           <p className={page.lacks}>{strings.notInTheLab(chapter.lacks.join(' · '))}</p>
-          <IconButton Icon={X} label={strings.remove(chapter.lacks.join(', '))} onClick={() => set({ lacks: [] })} />
+          <IconButton
+            Icon={X}
+            size={16}
+            isTitled
+            name={strings.remove(chapter.lacks.join(', '))}
+            onClick={() => set({ lacks: [] })}
+          />
         </div>
       )}
       <Button id={addId(at)} onClick={() => setAdding(true)}>
         {strings.addAnItem}
       </Button>
-      {isAdding && <AddItem to={name} onAdd={add} onClose={stopAdding} />}
+      {isAdding && <AddItem to={name} onAdd={add} onClose={() => setAdding(false)} />}
     </section>
   );
 }
@@ -122,35 +124,23 @@ interface ArrangeProps {
 }
 
 function Arrange({ id, name, move, onRemove }: ArrangeProps) {
+  // At the end of its list a button is disabled, but stays focusable.
+  const mover = (step: -1 | 1, Icon: LucideIcon, label: string) => (
+    <IconButton
+      id={`${id}:${step}`}
+      Icon={Icon}
+      size={16}
+      name={label}
+      isTitled
+      aria-disabled={!move(step)}
+      onClick={move(step)}
+    />
+  );
   return (
     <>
-      <IconButton id={`${id}:-1`} Icon={ArrowUp} label={strings.moveUp(name)} onClick={move(-1)} />
-      <IconButton id={`${id}:1`} Icon={ArrowDown} label={strings.moveDown(name)} onClick={move(1)} />
-      <IconButton Icon={X} label={strings.remove(name)} onClick={onRemove} />
+      {mover(-1, ArrowUp, strings.moveUp(name))}
+      {mover(1, ArrowDown, strings.moveDown(name))}
+      <IconButton Icon={X} size={16} isTitled name={strings.remove(name)} onClick={onRemove} />
     </>
-  );
-}
-
-interface IconButtonProps {
-  readonly id?: string;
-  readonly Icon: LucideIcon;
-  readonly label: string;
-  /** Undefined disables the button, which stays focusable. */
-  readonly onClick: (() => void) | undefined;
-}
-
-function IconButton({ id, Icon, label, onClick }: IconButtonProps) {
-  return (
-    <Button
-      id={id}
-      look="plain"
-      className={controls.icon}
-      aria-label={label}
-      title={label}
-      aria-disabled={onClick === undefined}
-      onClick={onClick}
-    >
-      <Icon size={16} aria-hidden="true" />
-    </Button>
   );
 }

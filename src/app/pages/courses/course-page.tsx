@@ -1,9 +1,9 @@
 /** The page for `#/course/…`: a course map, its editor, or an error. */
+
 import { useMemo } from 'react';
 import * as strings from '#strings/courses.ts';
-import { problemText } from '../../../store/in-english.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
+import { ProblemList } from '../../base/controls/alert.tsx';
 import { CRUMBS } from '../../tools/site-search/course-names.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './course.module.css';
@@ -20,11 +20,7 @@ export function CoursePage({ hash }: { readonly hash: string }) {
       <PageFrame title={strings.cannotOpenMap} crumbs={CRUMBS}>
         <div className={styles.head}>
           <h1>{strings.cannotOpenMap}</h1>
-          <ul className={controls.problems}>
-            {found.error.map(problemText).map((problem) => (
-              <li key={problem}>{problem}</li>
-            ))}
-          </ul>
+          <ProblemList problems={found.error} />
         </div>
       </PageFrame>
     );

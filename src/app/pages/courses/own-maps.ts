@@ -57,13 +57,6 @@ export function startOwnMap(course: Course): void {
   location.assign(`#/course/yours/${id}/edit`);
 }
 
-/** Calls back when another tab changes the map. The returned function stops that. */
-export function watchOwnMap(id: string, onChange: () => void): () => void {
-  const onStorage = ({ key }: StorageEvent) => key === keyOf(id) && onChange();
-  addEventListener('storage', onStorage);
-  return () => removeEventListener('storage', onStorage);
-}
-
-function keyOf(id: string): string {
+export function keyOf(id: string): string {
   return `lightcone.course.${id}.v1`;
 }

@@ -1,6 +1,6 @@
 /** Shares a map as a link that holds all of it, or as a file. */
 import { Dialog } from 'radix-ui';
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import * as strings from '#strings/courses.ts';
 import * as shareStrings from '#strings/share.ts';
 import { MAX_LINK_BYTES } from '../../../core/scenario/limits.ts';
@@ -18,17 +18,12 @@ import { saveCourseFile } from './course-file.ts';
 
 export function ShareButton({ course }: { readonly course: Course }) {
   const [isOpen, setOpen] = useState(false);
-  const button = useRef<HTMLButtonElement>(null);
-  const close = () => {
-    setOpen(false);
-    setTimeout(() => button.current?.focus()); // after the dialog has released the focus
-  };
   return (
     <>
-      <Button ref={button} look="primary" onClick={() => setOpen(true)}>
+      <Button look="primary" onClick={() => setOpen(true)}>
         {strings.shareMap}
       </Button>
-      {isOpen && <ShareCourse course={course} onClose={close} />}
+      {isOpen && <ShareCourse course={course} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -1,10 +1,12 @@
 /** The state of the map editor. Every change is checked against the limits and saved at once. */
+
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/courses.ts';
 import { type Course, printCourse } from '../../../teach/course/course.ts';
 import { parseCourse } from '../../../teach/course/parse-course.ts';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { findCourse } from './find-course.ts';
-import { saveOwnMap, watchOwnMap } from './own-maps.ts';
+import { keyOf, saveOwnMap } from './own-maps.ts';
 
 export interface Feedback {
   /** The status message. */
@@ -28,14 +30,10 @@ export function useMapEditor(id: string, opened: Course): EditorState & { readon
   useEffect(() => {
     if (state.focus !== undefined) document.getElementById(state.focus)?.focus();
   }, [state]);
-  useEffect(
-    () =>
-      watchOwnMap(id, () => {
-        const found = findCourse(`yours/${id}`);
-        if (found.ok) setState({ course: found.value });
-      }),
-    [id],
-  );
+  useListener('storage', ({ key }) => {
+    const found = key === keyOf(id) ? findCourse(`yours/${id}`) : undefined;
+    if (found?.ok) setState({ course: found.value });
+  });
   const change: Change = (next, outcome = {}) => {
     const checked = parseCourse(printCourse(next));
     if (!checked.ok) {

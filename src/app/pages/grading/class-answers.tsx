@@ -9,6 +9,7 @@ import { contents } from '../../../teach/contents.ts';
 import { pointsOf } from '../../../teach/practice/points.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { watchStorage } from '../../base/browser/storage.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
@@ -39,12 +40,8 @@ export function ClassAnswers() {
     void resumeCollecting();
     return watchStorage(showCollected);
   }, []);
-  useEffect(() => {
-    // The tab that was checking an answer may have been closed.
-    const takeOver = () => useHomeworkCheck.getState().status === 'running' || void resumeCollecting();
-    addEventListener('focus', takeOver);
-    return () => removeEventListener('focus', takeOver);
-  }, []);
+  // The tab that was checking an answer may have been closed.
+  useListener('focus', () => useHomeworkCheck.getState().status === 'running' || void resumeCollecting());
   const tables = classTables(sheets, contents.lessons);
   return (
     <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answersToLessons}>

@@ -7,7 +7,9 @@ import * as puzzleStrings from '#strings/puzzles.ts';
 import { answersIn } from '../../../teach/grade/class-list.ts';
 import { isSolved, reasonOf, toCsv } from '../../../teach/grade/grade-table.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Table } from '../../../views/ui/table.tsx';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
@@ -53,6 +55,11 @@ export function GradePage() {
   );
 }
 
+const PUZZLE_CHOICES = [
+  { id: '', title: puzzleStrings.puzzles },
+  ...PUZZLES.map(({ title }, index) => ({ id: String(index), title, lang: 'en' })),
+];
+
 function ChooseExercise() {
   const exercise = useStore(grading, (state) => state.exercise);
   const [text, setText] = useState('');
@@ -68,11 +75,7 @@ function ChooseExercise() {
       ) : (
         <p className={controls.hint}>{strings.itsClaimsFaultsAndSeeds}</p>
       )}
-      {exercise?.ok === false && (
-        <p className={controls.error} role="alert">
-          {exercise.error}
-        </p>
-      )}
+      {exercise?.ok === false && <Alert>{exercise.error}</Alert>}
       <div className={controls.row}>
         <FilePicker onFiles={([file]) => file && chooseExerciseFile(file)}>{strings.openAFile}</FilePicker>
         <input
@@ -93,18 +96,12 @@ function ChooseExercise() {
             {title}
           </Button>
         ))}
-        <select
+        <Select
           aria-label={puzzleStrings.puzzles}
           value=""
-          onChange={({ target }) => void chooseExercise(PUZZLES[Number(target.value)]?.text ?? '')}
-        >
-          <option value="">{puzzleStrings.puzzles}</option>
-          {PUZZLES.map(({ id, title }, index) => (
-            <option key={id} value={index} lang="en">
-              {title}
-            </option>
-          ))}
-        </select>
+          choices={PUZZLE_CHOICES}
+          onChoose={(id) => void chooseExercise(PUZZLES[Number(id)]?.text ?? '')}
+        />
       </div>
     </section>
   );

@@ -3,8 +3,7 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import * as strings from '#strings/banner.ts';
-import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import { useUi } from '../../document/session/ui.ts';
 import styles from './banner.module.css';
 
@@ -31,9 +30,7 @@ export function Note({ label, onClose, children }: NoteProps) {
   return (
     <aside className={styles.banner} aria-label={label}>
       {children}
-      <Button look="plain" className={controls.icon} aria-label={strings.closeThisNote} onClick={onClose}>
-        <X size={15} aria-hidden="true" />
-      </Button>
+      <IconButton Icon={X} size={15} name={strings.closeThisNote} onClick={onClose} />
     </aside>
   );
 }

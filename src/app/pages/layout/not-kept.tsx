@@ -1,25 +1,20 @@
 /** Warns on any page that the browser has refused some work, and offers a file with it. */
-import { createContext, useContext, useEffect, useState } from 'react';
+
+import { useContext, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { notSaved } from '../../base/browser/storage.ts';
 import { Button } from '../../base/controls/button.tsx';
+import { Shell } from '../../base/controls/shell-actions.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { Note } from './banner.tsx';
-
-/** Saves the file of "Export all". The shell provides it, since that file has the work of all pages. */
-export const SaveAll = createContext<() => void>(() => {});
 
 export function NotKept() {
   const { reason, local } = useStore(notSaved);
   // What `localStorage` has refused ends with the page.
-  useEffect(() => {
-    if (local === undefined) return;
-    const ask = (event: Event) => event.preventDefault();
-    addEventListener('beforeunload', ask);
-    return () => removeEventListener('beforeunload', ask);
-  }, [local]);
+  useListener('beforeunload', local !== undefined && ((event) => event.preventDefault()));
   return reason === undefined ? null : <Warning key={`${reason} ${local}`} isFull={reason === 'full'} />;
 }
 
@@ -44,6 +39,6 @@ function Warning({ isFull }: { readonly isFull: boolean }) {
 }
 
 export function SaveAllButton() {
-  const saveAll = useContext(SaveAll);
+  const { saveAll } = useContext(Shell);
   return <Button onClick={saveAll}>{strings.saveAFile}</Button>;
 }

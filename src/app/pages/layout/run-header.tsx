@@ -4,34 +4,45 @@ import { Redo2, Share2, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
+import { toolsMenu } from '#strings/shell.ts';
 import { editTitle } from '../../../store/name-edits.ts';
 import { listedTitle, shownTitle } from '../../../story/title.ts';
-import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
+import { LabelledMenu } from '../../base/controls/menu-button.tsx';
 import { showsRun, useOpen } from '../../document/open/open.ts';
 import { useSaveOnLeave } from '../../document/saving/open-fields.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { openShare } from '../../document/session/ui.ts';
-import { ToolsMenu } from '../../tools/commands/tools-menu.tsx';
 import styles from './header.module.css';
 import { Header } from './header.tsx';
+
+const Tools = lazy(async () => (await import('../../tools/commands/tools.tsx')).Tools);
 
 /** `children`: the breadcrumbs. Without them, the header lists the lab's main pages. */
 export function RunHeader({ children }: { readonly children?: ReactNode }) {
   const isOpen = useOpen(showsRun);
   const undo = useSession((state) => state.past.at(-1)?.label);
   const redo = useSession((state) => state.future.at(-1)?.label);
+  const step = (name: string, edit: string | undefined, Icon: typeof Undo2, onClick: () => void) => (
+    <IconButton
+      {...{ Icon, name, onClick }}
+      size={17}
+      disabled={edit === undefined}
+      title={`${name}: ${edit ?? strings.nothing}`}
+    />
+  );
   return (
     <Header title={children} isOfRun>
       {isOpen && (
         <>
           {(undo ?? redo) !== undefined && (
             <>
-              <Step name={strings.undo} title={undo} Icon={Undo2} onClick={session.undo} />
-              <Step name={strings.redo} title={redo} Icon={Redo2} onClick={session.redo} />
+              {step(strings.undo, undo, Undo2, session.undo)}
+              {step(strings.redo, redo, Redo2, session.redo)}
             </>
           )}
-          <ToolsMenu />
+          <LabelledMenu label={toolsMenu} Menu={Tools} />
           <Button aria-label={strings.share} onClick={() => openShare()}>
             <Share2 size={16} className={styles.short} aria-hidden="true" />
             <span className={styles.long}>{strings.share}</span>
@@ -46,29 +57,6 @@ export function RunHeader({ children }: { readonly children?: ReactNode }) {
 export function RunTitle() {
   const title = useSession(({ simulation }) => shownTitle(simulation.scenario, simulation.protocol));
   return <Title key={title} title={title} />;
-}
-
-interface StepProps {
-  readonly name: string;
-  /** The edit that it undoes or redoes; undefined: there is none. */
-  readonly title: string | undefined;
-  readonly Icon: typeof Undo2;
-  readonly onClick: () => void;
-}
-
-function Step({ name, title, Icon, onClick }: StepProps) {
-  return (
-    <Button
-      look="plain"
-      className={controls.icon}
-      disabled={title === undefined}
-      title={`${name}: ${title ?? strings.nothing}`}
-      onClick={onClick}
-      aria-label={name}
-    >
-      <Icon size={17} aria-hidden="true" />
-    </Button>
-  );
 }
 
 function Title({ title }: { readonly title: string }) {

@@ -28,19 +28,14 @@ const KEYS: Readonly<Record<string, () => void>> = {
 
 const HAS_OWN_KEYS = 'input, textarea, select, [role="listbox"], [role="menu"], [role="dialog"]';
 
-/** Starts listening; the returned function stops it. */
-export function listenForLogKeys(): () => void {
-  const onKey = (event: KeyboardEvent) => {
-    const { dialog, letterKeys } = useUi.getState();
-    const act = own(KEYS, event.key.length === 1 ? event.key.toLowerCase() : event.key);
-    if (act === undefined || dialog !== undefined || event.defaultPrevented) return;
-    if (event.altKey || event.ctrlKey || event.metaKey || (event.key.length === 1 && !letterKeys)) return;
-    if (event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null) return;
-    event.preventDefault();
-    act();
-  };
-  addEventListener('keydown', onKey);
-  return () => removeEventListener('keydown', onKey);
+export function onLogKey(event: KeyboardEvent): void {
+  const { dialog, letterKeys } = useUi.getState();
+  const act = own(KEYS, event.key.length === 1 ? event.key.toLowerCase() : event.key);
+  if (act === undefined || dialog !== undefined || event.defaultPrevented) return;
+  if (event.altKey || event.ctrlKey || event.metaKey || (event.key.length === 1 && !letterKeys)) return;
+  if (event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null) return;
+  event.preventDefault();
+  act();
 }
 
 /** A log without clocks steps `among` its lines, and one with clocks to the `next` event. */

@@ -1,6 +1,6 @@
 /** The page for an imported log: its timeline, its event list, and a selector for the execution. */
-import { useEffect, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
+
+import { useState } from 'react';
 import * as strings from '#strings/log.ts';
 import { entries, nextRole } from '#strings/plain-log.ts';
 import { abridged } from '../../../core/base/words.ts';
@@ -8,13 +8,15 @@ import { logFacts, plainLogCaveats, plainLogFacts } from '../../../media/log/log
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
+import { Select } from '../../../views/ui/select.tsx';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { openDialog } from '../../document/session/ui.ts';
 import { Header } from '../layout/header.tsx';
 import { LogEvents, LogTimeline } from './clocked-log.tsx';
 import { logStore, plainStore, showWholeLog, useLog, usePlainLog, zoomLog } from './current-log.ts';
-import { listenForLogKeys } from './log-keys.ts';
+import { onLogKey } from './log-keys.ts';
 import styles from './log-page.module.css';
 import { PlainLanes, PlainLines } from './plain-log.tsx';
 
@@ -23,7 +25,7 @@ const SavePicture = lazy(async () => (await import('./save-picture.tsx')).SavePi
 export function LogPage() {
   const shown = usePlainLog((view) => view.shown);
   const name = useName();
-  useEffect(() => listenForLogKeys(), []);
+  useListener('keydown', onLogKey);
   return (
     <>
       <LogHeader />
@@ -79,20 +81,18 @@ function Executions() {
   const executions = useLog(({ open }) => open?.log.executions) ?? plain?.executions;
   const index = useLog(({ open }) => open?.view.index) ?? plainIndex;
   if (executions === undefined || executions.length < 2) return null;
+  const choices = executions.map(({ label, length }, id) => ({
+    id,
+    title: plain ? `${id + 1}. ${abridged(label)} (${entries(length)})` : `${label} (${strings.countEvents(length)})`,
+  }));
   return (
-    <select
+    <Select
       aria-label={strings.execution}
       className={styles.executions}
       value={index}
-      onChange={(event) => (plain ? plainStore : logStore).show(Number(event.target.value))}
-    >
-      {executions.map(({ label, length }, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: headings repeat, and the order is fixed
-        <option key={at} value={at}>
-          {plain ? `${at + 1}. ${abridged(label)} (${entries(length)})` : `${label} (${strings.countEvents(length)})`}
-        </option>
-      ))}
-    </select>
+      choices={choices}
+      onChoose={(plain ? plainStore : logStore).show}
+    />
   );
 }
 
@@ -124,18 +124,12 @@ function Facts() {
 function PictureButton() {
   const name = useName();
   const [isOpen, setOpen] = useState(false);
-  const button = useRef<HTMLButtonElement>(null);
-  const close = () => {
-    flushSync(() => setOpen(false));
-    button.current?.focus();
-  };
+  const close = () => setOpen(false);
   return (
     <>
-      <Button ref={button} onClick={() => setOpen(true)}>
-        {strings.savePicture}
-      </Button>
+      <Button onClick={() => setOpen(true)}>{strings.savePicture}</Button>
       {isOpen && (
-        <FailureBoundary what={strings.savePicture} onFail={() => setOpen(false)}>
+        <FailureBoundary what={strings.savePicture} onFail={close}>
           <SavePicture title={name ?? strings.log} onClose={close} />
         </FailureBoundary>
       )}

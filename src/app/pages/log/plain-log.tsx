@@ -18,7 +18,7 @@ import { LineList } from '../../../views/log/line-list.tsx';
 import { PlainTimeline } from '../../../views/log/plain-timeline.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { plainStore, usePlainLog } from './current-log.ts';
 import { LineDetail } from './line-detail.tsx';
@@ -98,17 +98,20 @@ function SearchBar({
       />
       {search.words !== '' && (
         <>
-          <Button
-            look="plain"
+          <IconButton
+            Icon={ChevronUp}
+            size={16}
+            name={strings.previousMatch}
             className={styles.step}
-            aria-label={strings.previousMatch}
             onClick={() => typed.onNext(-1)}
-          >
-            <ChevronUp size={16} />
-          </Button>
-          <Button look="plain" className={styles.step} aria-label={strings.nextMatch} onClick={() => typed.onNext(1)}>
-            <ChevronDown size={16} />
-          </Button>
+          />
+          <IconButton
+            Icon={ChevronDown}
+            size={16}
+            name={strings.nextMatch}
+            className={styles.step}
+            onClick={() => typed.onNext(1)}
+          />
           <Checkbox
             className={styles.check}
             checked={search.filters}

@@ -1,5 +1,7 @@
 /** The words in the search field of a log without clocks. A long log is searched only when the typing pauses. */
-import { useEffect, useState } from 'react';
+
+import { useState } from 'react';
+import { useTimeout } from '../../../views/ui/use-timeout.ts';
 import { plainStore } from './current-log.ts';
 
 /** More entries take longer to search than a key takes to press. */
@@ -12,11 +14,7 @@ export function useTypedWords(searched: string, entries: number) {
     if (pending !== undefined) plainStore.search({ words: pending });
     setPending(undefined);
   };
-  useEffect(() => {
-    if (pending === undefined) return;
-    const timer = setTimeout(flush, PAUSE_MS);
-    return () => clearTimeout(timer);
-  });
+  useTimeout(pending !== undefined && PAUSE_MS, flush, [pending]);
   return {
     words: pending ?? searched,
     onChange: (words: string) => (entries > LONG_LOG ? setPending(words) : plainStore.search({ words })),

@@ -1,4 +1,5 @@
 /** Answers "Is this change safe?": the student tries steps on the changed algorithm, and hands in the run. */
+
 import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/practice-exam.ts';
 import * as pageStrings from '#strings/practice-page.ts';
@@ -16,6 +17,7 @@ import {
 import { stepListOf } from '../../../teach/practice/exam/sheet.ts';
 import { toldIn } from '../../../teach/practice/exam/tell-step.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { keepEntries, readEntries } from './drafts.ts';
@@ -94,13 +96,12 @@ function NextStep({ actions, onStep, onUndo }: NextStepProps) {
   };
   return (
     <div className={exam.nextStep}>
-      <select aria-label={strings.nextStep} value={action?.id} onChange={({ target }) => setChosen(target.value)}>
-        {actions.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
+      <Select
+        aria-label={strings.nextStep}
+        value={action?.id}
+        choices={actions.map(({ id, title = '' }) => ({ id, title }))}
+        onChoose={setChosen}
+      />
       {actions.some(({ among }) => among) && (
         <fieldset className={styles.answers} aria-label={strings.reaches}>
           {action?.among && strings.reaches}

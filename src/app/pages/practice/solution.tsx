@@ -1,12 +1,13 @@
 /** After an exam's question: each part's verdict, and its run. The run of the first wrong part opens by itself. */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import * as strings from '#strings/practice-exam.ts';
 import * as pageStrings from '#strings/practice-page.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { stepListOf } from '../../../teach/practice/exam/sheet.ts';
 import { toldIn } from '../../../teach/practice/exam/tell-step.ts';
 import type { Grader, Review } from '../../../teach/practice/question.ts';
+import { useTimeout } from '../../../views/ui/use-timeout.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { Button } from '../../base/controls/button.tsx';
@@ -38,11 +39,7 @@ function RunPlayer({ play, from, to }: NonNullable<Review['run']>) {
   const list = useMemo(() => stepListOf(play), [play]);
   const isStill = usePrefersReducedMotion();
   const [{ step, end }, setPlace] = useState({ step: isStill ? to : from, end: to });
-  useEffect(() => {
-    if (step === end) return;
-    const timer = setTimeout(() => setPlace({ step: step + 1, end }), STEP_MS);
-    return () => clearTimeout(timer);
-  }, [step, end]);
+  useTimeout(step !== end && STEP_MS, () => setPlace({ step: step + 1, end }), [step, end]);
   const exists = (target: number) => target >= 0 && target <= play.taken.length;
   const button = (target: number, words: string) => (
     <Button aria-disabled={!exists(target)} onClick={() => exists(target) && setPlace({ step: target, end: target })}>

@@ -3,6 +3,7 @@
 import type { StateCell, StateTable } from '../../../core/questions/exam.ts';
 import { type AskedCell, askedCells, cellKey, cellText } from '../../../teach/practice/exam/cells.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import exam from './exam.module.css';
 import styles from './practice.module.css';
 
@@ -102,16 +103,8 @@ function OpenCell({ cell: { label, takes }, name, first, isInvalid }: OpenCellPr
         ))}
       </div>
     );
-  return (
-    <select defaultValue={first} name={name} {...named}>
-      <option value="" />
-      {choices.map(([id, words]) => (
-        <option key={id} value={id}>
-          {words}
-        </option>
-      ))}
-    </select>
-  );
+  const options = [{ id: '', title: '' }, ...choices.map(([id, title]) => ({ id, title }))];
+  return <Select defaultValue={first} name={name} {...named} choices={options} />;
 }
 
 /** `given` is empty if the student asked for the answer. */

@@ -1,5 +1,6 @@
 /** For a teacher: chooses the questions, and makes the link for homework or a worksheet of them. */
 
+import { range } from 'd3';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { linkCopied, thisPageMayNotCopy } from '#strings/lessons.ts';
 import * as diagramStrings from '#strings/practice-diagram.ts';
@@ -15,6 +16,7 @@ import { askedTopics, homeworkName } from '../../../teach/practice/homework.ts';
 import { DEFAULT_QUESTIONS, titleOfSet } from '../../../teach/practice/question-set.ts';
 import type { PracticeTopic } from '../../../teach/practice/topics.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { plainOptions, Select } from '../../../views/ui/select.tsx';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { save } from '../../base/browser/download.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
@@ -133,11 +135,7 @@ function CountField({ title, min = 1, max, value, onChange }: CountFieldProps) {
   return (
     <label className={styles.field}>
       {title}
-      <select value={value} onChange={({ target }) => onChange(Number(target.value))}>
-        {Array.from({ length: max - min + 1 }, (_, place) => min + place).map((count) => (
-          <option key={count}>{count}</option>
-        ))}
-      </select>
+      <Select value={value} choices={plainOptions(range(min, max + 1))} onChoose={onChange} />
     </label>
   );
 }

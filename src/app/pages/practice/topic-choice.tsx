@@ -7,6 +7,7 @@ import { type HomeworkPart, MAX_HOMEWORK } from '../../../teach/practice/address
 import { defaultKinds, loadPractice, type PracticeTopic } from '../../../teach/practice/topics.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { NotFetched } from '../../../views/ui/lazy.tsx';
+import { Select } from '../../../views/ui/select.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { kindGroups, topicGroups } from './groups.ts';
@@ -53,17 +54,7 @@ export function TopicChoice({ chosen, onChange }: TopicChoiceProps) {
       <div className={styles.answers}>
         <label className={styles.field}>
           {strings.anotherTopic}
-          <select ref={menu}>
-            {others.map(({ title, members }) => (
-              <optgroup key={title} label={title}>
-                {members.map((one) => (
-                  <option key={one.id} value={one.id}>
-                    {one.title}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
+          <Select ref={menu} choices={others.map(({ title, members }) => ({ title, choices: members }))} />
         </label>
         <Button
           disabled={others.length === 0 || chosen.length >= MAX_HOMEWORK}

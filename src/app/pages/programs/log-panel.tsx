@@ -1,4 +1,5 @@
 /** The nodes' standard error up to the playhead. */
+
 import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/tape.ts';
 import { printable } from '../../../analysis/programs/printable.ts';
@@ -7,6 +8,7 @@ import type { Tape } from '../../../analysis/programs/tape.ts';
 import { countWhile } from '../../../core/base/count-while.ts';
 import { abridged, timeText } from '../../../core/base/words.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { plainOptions, Select } from '../../../views/ui/select.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { useCursor, useSession } from '../../document/session/session.ts';
 import styles from './tape.module.css';
@@ -33,15 +35,11 @@ export function LogPanel({ tape }: { readonly tape: Tape }) {
   const end = countWhile(lines, ({ at }) => at <= cursor);
   const start = Math.max(0, end - limit);
   if (tape.log.length === 0) return <p>{strings.noLog}</p>;
+  const choices = [{ id: '', title: strings.allNodes }, ...plainOptions(nodes)];
   return (
     <>
       <div className={styles.filters}>
-        <select aria-label={strings.node} value={node} onChange={({ target }) => setChosen(target.value)}>
-          <option value="">{strings.allNodes}</option>
-          {nodes.map((id) => (
-            <option key={id}>{id}</option>
-          ))}
-        </select>
+        <Select aria-label={strings.node} value={node} choices={choices} onChoose={setChosen} />
         <input
           type="search"
           className={controls.field}

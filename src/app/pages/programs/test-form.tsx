@@ -1,9 +1,11 @@
 /** Chooses the test for a dropped program. */
+
 import { useState } from 'react';
 import * as strings from '#strings/tape.ts';
 import { CHALLENGES, flagsOf } from '../../../analysis/programs/challenges.ts';
 import { readCommand } from '../../../analysis/programs/read-command.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { runProgram, useOpenTest } from './open-test.ts';
 import styles from './tape.module.css';
 
@@ -70,20 +72,14 @@ function ChallengeChoice({ flags }: { readonly flags: string }) {
     setChosen(id);
     if (challenge !== undefined) useOpenTest.setState({ flags: flagsOf(challenge) });
   };
+  const choices = [
+    { id: '', title: flags === '' ? strings.chooseOne : strings.ownFlags, disabled: true },
+    ...CHALLENGES.map(({ id, title }) => ({ id, title: `${id}: ${title}`, lang: 'en' })),
+  ];
   return (
     <label>
       {strings.challenge}
-      <select
-        value={matching.includes(chosen) ? chosen : (matching[0] ?? '')}
-        onChange={({ target }) => choose(target.value)}
-      >
-        <option value="" disabled>
-          {flags === '' ? strings.chooseOne : strings.ownFlags}
-        </option>
-        {CHALLENGES.map(({ id, title }) => (
-          <option key={id} value={id} lang="en">{`${id}: ${title}`}</option>
-        ))}
-      </select>
+      <Select value={matching.includes(chosen) ? chosen : (matching[0] ?? '')} choices={choices} onChoose={choose} />
     </label>
   );
 }

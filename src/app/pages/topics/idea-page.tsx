@@ -1,4 +1,5 @@
 /** The page of a big idea: its definition, two runs that contrast, an explanation, and where to go next. */
+
 import { useMemo } from 'react';
 import * as strings from '#strings/gallery.ts';
 import { slides } from '#strings/share.ts';
@@ -9,8 +10,10 @@ import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly } from '../../../views/ui/english-only.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { RichText } from '../../base/controls/rich-text.tsx';
+import { navigate } from '../../document/open/navigate.ts';
 import type { Crumb } from '../../document/open/page.ts';
-import { ideaLessonAddress, topicAddress } from '../../document/open/trail.ts';
+import { present as startPresenting } from '../../document/open/presenting.ts';
+import { ideaLessonAddress, noteLink, topicAddress } from '../../document/open/trail.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
 import { PAGE_ACTIONS } from '../../tools/site-search/page-actions.ts';
 import layout from '../layout/cards.module.css';
@@ -18,7 +21,6 @@ import { Card, Cards } from '../layout/cards.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './idea-page.module.css';
 import { IdeaRuns } from './idea-runs.tsx';
-import { PresentButton } from './present-button.tsx';
 import { failureCard, IdeaCards, Lessons } from './topic-parts.tsx';
 
 export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs: readonly Crumb[] }) {
@@ -32,7 +34,7 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       <div className={styles.head}>
         <h1 lang="en">{idea.title}</h1>
         <div className={controls.row}>
-          <PresentButton className={controls.button} address={ideaLessonAddress(id)} />
+          <Button onClick={() => presentAt(ideaLessonAddress(id))}>{strings.present}</Button>
           <Button onClick={() => PAGE_ACTIONS.share('slides', ideaLessonAddress(id))}>{slides}</Button>
         </div>
       </div>
@@ -69,4 +71,10 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
 /** In the order of `ids`. */
 function named<Item extends { readonly id: string }>(items: readonly Item[], ids: readonly string[]): readonly Item[] {
   return ids.flatMap((id) => items.filter((item) => item.id === id));
+}
+
+function presentAt(address: string): void {
+  startPresenting();
+  noteLink(address);
+  void navigate(address);
 }

@@ -3,10 +3,9 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import * as strings from '#strings/lessons.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { getOpen, leaveLesson } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
@@ -39,17 +38,7 @@ export function StoryHeader({ open, children }: StoryHeaderProps) {
       <span className={styles.count}>{strings.countOf(step + 1, lesson.steps.length)}</span>
       {!EMBEDDED && <StartAgain open={open} isIcon />}
       {children}
-      {!EMBEDDED && (
-        <Button
-          look="plain"
-          className={controls.icon}
-          aria-label={strings.leaveTheLesson}
-          title={strings.leaveTheLesson}
-          onClick={leave}
-        >
-          <X size={17} aria-hidden="true" />
-        </Button>
-      )}
+      {!EMBEDDED && <IconButton Icon={X} size={17} name={strings.leaveTheLesson} isTitled onClick={leave} />}
     </div>
   );
   if (EMBEDDED) return <Header title={title} />;

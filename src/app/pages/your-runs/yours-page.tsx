@@ -6,6 +6,7 @@ import type { Result } from '../../../core/base/result.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { isLesson } from '../../../teach/lesson/is-lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { addDraft, allDrafts, isDraftStored } from '../../base/browser/drafts.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
 import { Button } from '../../base/controls/button.tsx';
@@ -45,11 +46,7 @@ export function YoursPage() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   useEffect(() => void readAll().then(setRead), [scenario]);
   // Another tab may have saved runs meanwhile.
-  useEffect(() => {
-    const reread = () => void readAll().then(setRead);
-    addEventListener('focus', reread);
-    return () => removeEventListener('focus', reread);
-  }, []);
+  useListener('focus', () => void readAll().then(setRead));
   if (read === undefined) return null;
   const runs = read.ok ? read.value : [];
   const act = async (change: () => Promise<Status | undefined>) => {

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/sequence.ts';
-import type { Choice } from '../../../interop/sequences/sheet/unfold.ts';
+import { type Option, Select } from '../../../views/ui/select.tsx';
 import { openSequence, sourceOf } from '../../document/navigation/open-sequence.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
 import styles from './diagram.module.css';
@@ -21,38 +21,25 @@ export function BranchChoices() {
     <div className={styles.branches}>
       {diagrams.length > 1 && (
         <Select
-          name={strings.diagram}
-          titles={diagrams}
-          picked={sheet.diagram}
-          onPick={(diagram) => openSequence({ ...source, diagram, picks: {} })}
+          aria-label={strings.diagram}
+          choices={numbered(diagrams)}
+          value={sheet.diagram}
+          onChoose={(diagram) => openSequence({ ...source, diagram, picks: {} })}
         />
       )}
       {sheet.choices.map(({ index, titles, picked }) => (
         <Select
           key={index}
-          name={strings.branch(index + 1)}
-          titles={titles}
-          picked={picked}
-          onPick={(branch) => openSequence({ ...source, picks: { ...source.picks, [index]: branch } })}
+          aria-label={strings.branch(index + 1)}
+          choices={numbered(titles)}
+          value={picked}
+          onChoose={(branch) => openSequence({ ...source, picks: { ...source.picks, [index]: branch } })}
         />
       ))}
     </div>
   );
 }
 
-interface SelectProps extends Pick<Choice, 'titles' | 'picked'> {
-  readonly name: string;
-  readonly onPick: (index: number) => void;
-}
-
-function Select({ name, titles, picked, onPick }: SelectProps) {
-  return (
-    <select aria-label={name} value={titles[picked]} onChange={({ target }) => onPick(target.selectedIndex)}>
-      {titles.map((title) => (
-        <option key={title} value={title}>
-          {title}
-        </option>
-      ))}
-    </select>
-  );
+function numbered(titles: readonly string[]): Option<number>[] {
+  return titles.map((title, id) => ({ id, title }));
 }

@@ -5,6 +5,7 @@ import type { Dot } from '../../../draw/diagram/space-time/content.ts';
 import { barBetween } from '../../../store/bars.ts';
 import { isBarFrom } from '../../../story/marks/diagram-labels.ts';
 import { handlesOf } from '../../../views/diagram/parts.ts';
+import { Select } from '../../../views/ui/select.tsx';
 import { closePopover } from '../../document/session/ui.ts';
 import { addTo, replaceMarks } from './diagram-edits.ts';
 import { useDiagram } from './use-diagram.ts';
@@ -27,34 +28,26 @@ export function EndChoices({ index }: { readonly index: number }) {
     addTo(layout, { of: of === 'frame' ? 'frame' : 'pointer', from: index, to: Number(to) });
   };
   const options = (of: string, ends: typeof others) =>
-    ends.map((one) => (
-      <option key={one.index} value={`${of} ${one.index}`}>
-        {one.name}
-      </option>
-    ));
+    ends.map((one) => ({ id: `${of} ${one.index}`, title: one.name }));
+  const additions = [
+    { id: '', title: strings.addFromHere },
+    { title: strings.pointerTo, choices: options('pointer', others) },
+    { title: strings.frameUntil, choices: options('frame', later) },
+  ];
   return (
     <>
       {ofLane.length > 0 && (
-        <select
+        <Select
           aria-label={strings.bar}
           value={dot.barTo ?? -1}
-          onChange={({ target }) => endBar(layout.dots[Number(target.value)])}
-        >
-          <option value={-1}>{strings.noBar}</option>
-          {ofLane.map((one) => (
-            <option key={one.index} value={one.index}>
-              {strings.barTo(one.name)}
-            </option>
-          ))}
-        </select>
+          choices={[
+            { id: -1, title: strings.noBar },
+            ...ofLane.map(({ index: id, name }) => ({ id, title: strings.barTo(name) })),
+          ]}
+          onChoose={(end) => endBar(layout.dots[end])}
+        />
       )}
-      {others.length > 0 && (
-        <select aria-label={strings.addFromHere} value="" onChange={({ target }) => add(target.value)}>
-          <option value="">{strings.addFromHere}</option>
-          <optgroup label={strings.pointerTo}>{options('pointer', others)}</optgroup>
-          <optgroup label={strings.frameUntil}>{options('frame', later)}</optgroup>
-        </select>
-      )}
+      {others.length > 0 && <Select aria-label={strings.addFromHere} value="" choices={additions} onChoose={add} />}
     </>
   );
 }

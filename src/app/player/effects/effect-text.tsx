@@ -10,6 +10,7 @@ import type { Effect } from '../../../story/answer/effect.ts';
 import type { Row } from '../../../story/effects/difference.ts';
 import { session } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { Unbroken } from '../picture/unbroken.tsx';
 import styles from './effects.module.css';
 import { useEffectOf } from './use-effect-of.ts';
@@ -74,10 +75,7 @@ export function ShowPath({ effect }: { readonly effect: Effect }) {
   const show = () => {
     const { simulation } = session.getState();
     session.play(false);
-    import('./open-path.ts').then(
-      ({ openPath }) => openPath(simulation, effect),
-      () => session.tell(couldNotLoad),
-    );
+    whenLoaded(import('./open-path.ts'), ({ openPath }) => openPath(simulation, effect), couldNotLoad);
   };
   return (
     <button type="button" className={styles.show} data-show-path onClick={show}>

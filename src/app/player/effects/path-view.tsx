@@ -1,10 +1,12 @@
 /** An effect's numbered steps above the timeline of its path. */
+
 import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/effect-labels.ts';
 import { spotlightOfPath } from '../../../draw/timeline/causality/effect-path.ts';
 import type { EffectPath } from '../../../story/answer/effect-path.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { closePath, useUi } from '../../document/session/ui.ts';
@@ -24,10 +26,9 @@ export function PathView({ answer }: { readonly answer: EffectPath }) {
     box.current?.scrollIntoView({ block: 'nearest' });
     return visit(path.span);
   }, [path]);
+  useListener('keydown', closeOnEscape, { capture: true });
   useEffect(() => {
-    addEventListener('keydown', closeOnEscape, true);
     return () => {
-      removeEventListener('keydown', closeOnEscape, true);
       closePath();
       if (document.activeElement !== document.body) return;
       // An effect in a popover, or under the picture, has lost the focus meanwhile.

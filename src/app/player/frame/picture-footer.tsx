@@ -1,14 +1,15 @@
 /** The picture's controls in the strip: the choice of the view, the history's latest rows or else a hint, and *Split*. */
+
 import type { ReactNode } from 'react';
 import * as strings from '#strings/controls.ts';
-import { pageNotLoaded } from '#strings/shell.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { session, useHasHold, useSession } from '../../document/session/session.ts';
+import { useHasHold, useSession } from '../../document/session/session.ts';
 import { openPopover, useUi } from '../../document/session/ui.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { RowsAfterEdit } from '../history/after-first-edit.tsx';
 import styles from './player.module.css';
 
@@ -62,11 +63,7 @@ function NetworkButton() {
       className={styles.network}
       aria-haspopup={isCut ? undefined : 'dialog'}
       onClick={({ currentTarget }) => {
-        if (isCut)
-          import('../offers/heal-all.ts').then(
-            ({ healAll }) => healAll(),
-            () => session.tell(pageNotLoaded),
-          );
+        if (isCut) whenLoaded(import('../offers/heal-all.ts'), ({ healAll }) => healAll());
         else openPopover({ kind: 'split' }, anchorOf(currentTarget));
       }}
     >

@@ -6,6 +6,7 @@ import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import { originOf } from '../../../story/origin.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
+import { Select } from '../../../views/ui/select.tsx';
 import { type Choice, RadioButtons } from '../../../views/ui/tabs.tsx';
 import { session } from '../../document/session/session.ts';
 import { choosePane, type Pane, useUi } from '../../document/session/ui.ts';
@@ -44,18 +45,13 @@ export function ViewSwitch({ pane, usual, figure, figures, map, hasPlot, hasDiag
       />
       {isMany && <OverviewChoice fault={map} onChoose={showOverview} />}
       {!tool && figures.length > 1 && pane !== 'timeline' && (
-        <select
+        <Select
           className={styles.figures}
           aria-label={strings.figures}
           value={figure?.id}
-          onChange={({ target }) => useUi.setState({ figure: target.value, pane })}
-        >
-          {figures.map(({ id, title, below }) => (
-            <option key={id} value={id}>
-              {below === undefined ? title : strings.figure}
-            </option>
-          ))}
-        </select>
+          choices={figures.map(({ id, title, below }) => ({ id, title: below === undefined ? title : strings.figure }))}
+          onChoose={(id) => useUi.setState({ figure: id, pane })}
+        />
       )}
     </>
   );

@@ -1,6 +1,7 @@
 import * as strings from '#strings/map.ts';
 import { MAP_FAULTS, type MapFault } from '../../../story/map/map-figure.ts';
 import { FAULT_TITLES } from '../../../story/map/tell-map.ts';
+import { Select } from '../../../views/ui/select.tsx';
 
 interface FaultChoiceProps {
   readonly fault: MapFault;
@@ -8,19 +9,8 @@ interface FaultChoiceProps {
   readonly onChoose: (fault: MapFault) => void;
 }
 
-export function FaultChoice({ fault, className, onChoose }: FaultChoiceProps) {
-  return (
-    <select
-      className={className}
-      aria-label={strings.faultToTry}
-      value={fault}
-      onChange={({ target }) => onChoose(MAP_FAULTS[target.selectedIndex] ?? fault)}
-    >
-      {MAP_FAULTS.map((id) => (
-        <option key={id} value={id}>
-          {FAULT_TITLES[id]}
-        </option>
-      ))}
-    </select>
-  );
+const CHOICES = MAP_FAULTS.map((id) => ({ id, title: FAULT_TITLES[id] }));
+
+export function FaultChoice({ fault, ...props }: FaultChoiceProps) {
+  return <Select aria-label={strings.faultToTry} choices={CHOICES} value={fault} {...props} />;
 }

@@ -9,9 +9,8 @@ import { useTask } from '../../../scheduling/use-task.ts';
 import { mistakeIn } from '../../../story/marks/mark-warnings.ts';
 import { lostMarks } from '../../../story/marks/placed-marks.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
-import { Button } from '../../base/controls/button.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import { moveMark, replaceMark } from './mark-actions.ts';
 import { KIND_TITLES, targetTitle } from './mark-words.ts';
 import styles from './marks.module.css';
@@ -75,14 +74,5 @@ function Mistake({ mark, run }: { readonly mark: Mark; readonly run: Simulation 
 }
 
 function DeleteButton({ mark, what }: { readonly mark: Mark; readonly what: string }) {
-  return (
-    <Button
-      look="plain"
-      className={controls.icon}
-      aria-label={strings.deleteMark(what)}
-      onClick={() => replaceMark(mark)}
-    >
-      <Trash2 size={14} aria-hidden="true" />
-    </Button>
-  );
+  return <IconButton Icon={Trash2} size={14} name={strings.deleteMark(what)} onClick={() => replaceMark(mark)} />;
 }

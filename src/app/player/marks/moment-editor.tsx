@@ -95,26 +95,24 @@ function Section({ title, children }: { readonly title: string; readonly childre
 function Actions({ event }: { readonly event: EventId | undefined }) {
   const isBusy = useOpen(({ isWriting, isPresenting }) => isWriting || isPresenting);
   const hasMarks = useSession(({ simulation }) => simulation.scenario.marks !== undefined);
-  const plain = classes(controls.button, controls.plain);
   return (
     <div className={classes(controls.row, styles.actions)}>
       <Button look="primary" onClick={closePopover}>
         {strings.done}
       </Button>
       {event !== undefined && (
-        <button
-          type="button"
-          className={plain}
+        <Button
+          look="plain"
           onClick={() => {
             closePopover();
             goToEvent(event);
           }}
         >
           {strings.showTheEvent}
-        </button>
+        </Button>
       )}
       {hasMarks && !isBusy && (
-        <a className={plain} href={LESSON_EDITOR_ADDRESS} onClick={closePopover}>
+        <a className={classes(controls.button, controls.plain)} href={LESSON_EDITOR_ADDRESS} onClick={closePopover}>
           {strings.continueAsLesson}
         </a>
       )}

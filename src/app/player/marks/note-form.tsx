@@ -1,4 +1,5 @@
 /** Pins a note to a process, message or event, or names an event. */
+
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import * as strings from '#strings/marks.ts';
@@ -6,6 +7,7 @@ import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { type MarkedMoment, nameEvent, setMarks } from './mark-actions.ts';
 import { targetTitle } from './mark-words.ts';
@@ -22,9 +24,9 @@ interface NoteFormProps {
 }
 
 export function NoteForm({ run, moment, targets, takesFocus, onDone }: NoteFormProps) {
-  const [chosen, setChosen] = useState<string>();
+  const [chosen, setChosen] = useState<MarkTarget>();
   const [typed, setTyped] = useState('');
-  const on = targets.find((one) => String(one) === chosen) ?? targets[0] ?? '';
+  const on = targets.find((one) => one === chosen) ?? targets[0] ?? '';
   const text = oneLine(typed);
   const pin = () => text !== '' && setMarks(moment, [{ kind: 'note', on, text }]);
   const finish = () => {
@@ -48,13 +50,7 @@ export function NoteForm({ run, moment, targets, takesFocus, onDone }: NoteFormP
     >
       <label className={styles.line}>
         <span className={controls.label}>{strings.newNoteAt}</span>
-        <select value={on} onChange={({ target }) => setChosen(target.value)}>
-          {targets.map((one) => (
-            <option key={one} value={one}>
-              {targetTitle(run, one)}
-            </option>
-          ))}
-        </select>
+        <Select value={on} choices={targets.map((id) => ({ id, title: targetTitle(run, id) }))} onChoose={setChosen} />
       </label>
       <div className={styles.line}>
         <input

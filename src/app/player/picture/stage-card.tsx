@@ -1,7 +1,6 @@
 /** The statechart or the scene at the playhead. */
 
 import { use } from 'react';
-import { pageNotLoaded } from '#strings/shell.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
@@ -9,10 +8,11 @@ import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { useIsClosing } from '../../document/open/closing.ts';
-import { session, useHasHold } from '../../document/session/session.ts';
+import { useHasHold } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import styles from './drawing.module.css';
 import { HeldScene } from './held-scene.ts';
 import { revealAside } from './reveal-aside.ts';
@@ -75,8 +75,5 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
 
 /** Its code comes with the fault track. */
 function moveFault(index: number, at: TrueTime): void {
-  import('../offers/fault-actions.ts').then(
-    ({ moveFaultTo }) => moveFaultTo(index, at),
-    () => session.tell(pageNotLoaded),
-  );
+  whenLoaded(import('../offers/fault-actions.ts'), ({ moveFaultTo }) => moveFaultTo(index, at));
 }

@@ -1,10 +1,9 @@
-/** The views that are opened as tools: the diagram, and the map or the plot of many runs. */
-import { pageNotLoaded } from '#strings/shell.ts';
 import * as strings from '#strings/workbench.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { mapFaultOf, mapFigureId, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { mayLookAhead } from '../background/use-sees-ahead.ts';
 import { useOpenedDot } from './opened-dot.ts';
 import { stopWatching } from './watching.ts';
@@ -30,10 +29,7 @@ export function showOverview(figure: string): void {
   if (goBack) return goBack();
   useUi.setState({ figure, pane: 'stage' });
   if (figure === PLOT_FIGURE)
-    import('../../../store/follow-roles.ts').then(
-      ({ followRoles }) => followRoles(session),
-      () => session.tell(pageNotLoaded),
-    );
+    whenLoaded(import('../../../store/follow-roles.ts'), ({ followRoles }) => followRoles(session));
 }
 
 function wayBackToPlot(): (() => void) | undefined {

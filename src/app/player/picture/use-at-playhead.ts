@@ -1,4 +1,3 @@
-import { pageNotLoaded } from '#strings/shell.ts';
 import type { Point } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
@@ -8,6 +7,7 @@ import { upcoming } from '../../../store/upcoming.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { openPopover, useUi } from '../../document/session/ui.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 
 export function useAtPlayhead() {
   const simulation = useSimulation();
@@ -37,8 +37,5 @@ export function useAtPlayhead() {
 
 /** Editing takes much code, which the front page should not load unasked. */
 function cutAcross(groups: readonly (readonly ProcessId[])[]): void {
-  import('../offers/fault-actions.ts').then(
-    ({ partition }) => partition(groups),
-    () => session.tell(pageNotLoaded),
-  );
+  whenLoaded(import('../offers/fault-actions.ts'), ({ partition }) => partition(groups));
 }

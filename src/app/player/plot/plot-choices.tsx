@@ -14,6 +14,7 @@ import { DAMAGED } from '../../../story/plot/readings.ts';
 import { plotCsv } from '../../../story/plot/rows.ts';
 import { usualMeasure, usualValues } from '../../../story/plot/suggestions.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { save } from '../../base/browser/download.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { type MenuGroup, measureMenu, printValues, readValues, settingMenu } from './menus.ts';
@@ -152,22 +153,13 @@ interface GroupedSelectProps {
 }
 
 function GroupedSelect({ name, groups, value, onChoose }: GroupedSelectProps) {
+  const choices = groups
+    .filter(({ items }) => items.length > 0)
+    .map(({ title, items }) => ({ title, choices: items.map((one) => ({ ...one, title: abridged(one.title, 90) })) }));
   return (
     <label className={styles.menu}>
       <span>{name}</span>
-      <select aria-label={name} value={value} onChange={({ target }) => onChoose(target.value)}>
-        {groups
-          .filter(({ items }) => items.length > 0)
-          .map(({ title, items }) => (
-            <optgroup key={title} label={title}>
-              {items.map(({ id, title }) => (
-                <option key={id} value={id}>
-                  {abridged(title, 90)}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-      </select>
+      <Select aria-label={name} value={value} choices={choices} onChoose={onChoose} />
     </label>
   );
 }

@@ -17,6 +17,8 @@ import { tellMoot } from '../../../story/moments/tell-fault.ts';
 import { withNames } from '../../../story/names.ts';
 import { showing } from '../../../story/view/view.ts';
 import styles from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
+import { Button } from '../../base/controls/button.tsx';
 import { session, useLiveSimulation, useSession } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { EffectOfFaults } from '../effects/effect-text.tsx';
@@ -71,9 +73,7 @@ export function FaultPanel({ index }: { readonly index: number }) {
       />
       <div className={styles.row}>
         {!moot && <Wordings index={index} fault={fault} />}
-        <button
-          type="button"
-          className={styles.button}
+        <Button
           disabled={noCopy !== undefined}
           onClick={() => {
             session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
@@ -81,7 +81,7 @@ export function FaultPanel({ index }: { readonly index: number }) {
           }}
         >
           {strings.copy500MsLater}
-        </button>
+        </Button>
       </div>
       {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
       <EffectOfFaults faults={[index]} />
@@ -103,9 +103,9 @@ function Wordings({ index, fault }: { readonly index: number; readonly fault: Fa
     closePopover();
   };
   return choices.map(({ title, make }) => (
-    <button key={title} type="button" className={styles.button} onClick={() => choose(title, make())}>
+    <Button key={title} onClick={() => choose(title, make())}>
       {title}
-    </button>
+    </Button>
   ));
 }
 
@@ -171,11 +171,7 @@ export function FaultLine({ line, action, onFault }: FaultLineProps) {
           {action}
         </button>
       </div>
-      {error !== '' && (
-        <p id={id} role="alert" className={styles.error}>
-          {error}
-        </p>
-      )}
+      <Alert id={id}>{error}</Alert>
     </form>
   );
 }

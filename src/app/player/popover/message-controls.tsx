@@ -13,6 +13,7 @@ import { endsOf } from '../../../story/find-messages.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import styles from '../../../views/ui/controls.module.css';
+import { Button } from '../../base/controls/button.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { retargetPopover } from '../../document/session/ui.ts';
@@ -119,9 +120,7 @@ function OtherFaults({ message, send, at, from, to }: Sent) {
       </div>
       <LikeButtons send={send} by={by * 1000} />
       <div className={styles.row}>
-        <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'link', from, to })}>
-          {strings.moreLinkFaults}
-        </button>
+        <Button onClick={() => retargetPopover({ kind: 'link', from, to })}>{strings.moreLinkFaults}</Button>
       </div>
       <Reasons offers={delay} />
     </>

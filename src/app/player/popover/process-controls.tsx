@@ -9,6 +9,7 @@ import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';
 import styles from '../../../views/ui/controls.module.css';
+import { Button } from '../../base/controls/button.tsx';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { closePopover, expandPopover, retargetPopover, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -73,21 +74,15 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
       <Faults state={state} hadRow={hadRow} />
       <div className={styles.prompts}>
         {!state.client && hasStatechart && (
-          <button
-            type="button"
-            className={styles.button}
+          <Button
             onClick={() => {
               useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
             }}
           >
             {strings.statechart}
-          </button>
+          </Button>
         )}
-        {canRecast && (
-          <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'cast' })}>
-            {strings.addOrRemoveProcesses}
-          </button>
-        )}
+        {canRecast && <Button onClick={() => retargetPopover({ kind: 'cast' })}>{strings.addOrRemoveProcesses}</Button>}
         {canRecast && !state.client && forServer}
         <ResetPlace process={process} />
       </div>
@@ -128,9 +123,7 @@ function Faults({ state, hadRow }: { readonly state: ProcessState; readonly hadR
   return (
     <>
       <Offers offers={usual} name={strings.actionsOf(state.id)}>
-        <button type="button" className={styles.button} onClick={showClock}>
-          {strings.clock}
-        </button>
+        <Button onClick={showClock}>{strings.clock}</Button>
       </Offers>
       <Offers offers={rare} />
     </>
@@ -143,9 +136,5 @@ function ResetPlace({ process }: { readonly process: ProcessId }) {
     closePopover();
     editMarks(session, strings.resetPlace, places);
   };
-  return places.length === 0 ? null : (
-    <button type="button" className={styles.button} onClick={reset}>
-      {strings.resetPlace}
-    </button>
-  );
+  return places.length === 0 ? null : <Button onClick={reset}>{strings.resetPlace}</Button>;
 }

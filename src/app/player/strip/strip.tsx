@@ -11,7 +11,7 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSize } from '../../../views/ui/use-size.ts';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
 import { PlayButton } from '../../base/controls/play-button.tsx';
 import { TimeText } from '../../base/controls/time-text.tsx';
@@ -83,7 +83,16 @@ export function Strip(props: PlacedStripProps) {
           {onStep && <Steps onStep={onStep} />}
         </div>
         <div className={styles.status}>
-          {onStep && <StartAgain span={span} />}
+          {onStep && (
+            <IconButton
+              Icon={SkipBack}
+              size={15}
+              name={strings.startAgain}
+              isTitled
+              className={styles.again}
+              onClick={() => startAgain(span)}
+            />
+          )}
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
           {actions}
           {track && <track.Add />}
@@ -108,20 +117,6 @@ function Steps({ onStep }: { readonly onStep: (direction: 1 | -1) => void }) {
         <ChevronRight size={17} aria-hidden="true" />
       </button>
     </>
-  );
-}
-
-function StartAgain({ span }: Pick<StripProps, 'span'>) {
-  return (
-    <Button
-      look="plain"
-      className={styles.again}
-      aria-label={strings.startAgain}
-      title={strings.startAgain}
-      onClick={() => startAgain(span)}
-    >
-      <SkipBack size={15} aria-hidden="true" />
-    </Button>
   );
 }
 

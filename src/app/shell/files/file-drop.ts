@@ -1,7 +1,8 @@
 /** Opens files that are dropped anywhere on the page, and text that is pasted outside any field, unless the target does. */
+import { useListener } from '../../../views/ui/use-listener.ts';
+import { EMBEDDED } from '../../base/browser/embed.ts';
 
-/** The returned function stops listening. */
-export function listenForFileDrops(): () => void {
+export function useFileDrops(): void {
   const onOver = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
   };
@@ -19,12 +20,7 @@ export function listenForFileDrops(): () => void {
     if (text && !isInField && !defaultPrevented)
       void import('./open-files.ts').then(({ openPasted }) => openPasted(text));
   };
-  addEventListener('paste', onPaste);
-  addEventListener('dragover', onOver);
-  addEventListener('drop', onDrop);
-  return () => {
-    removeEventListener('dragover', onOver);
-    removeEventListener('paste', onPaste);
-    removeEventListener('drop', onDrop);
-  };
+  useListener('paste', !EMBEDDED && onPaste);
+  useListener('dragover', !EMBEDDED && onOver);
+  useListener('drop', !EMBEDDED && onDrop);
 }

@@ -1,10 +1,12 @@
 /** The Hint button: shows the next move of a shortest solution from the current position. A dead end is told unasked. */
-import { useEffect, useState } from 'react';
+
+import { useState } from 'react';
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import { keyOf, playedIn } from '../../../teach/puzzle/moves.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
+import { useTimeout } from '../../../views/ui/use-timeout.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { offerWords } from './move-words.ts';
 import { offersAt } from './offers-at.ts';
@@ -28,10 +30,7 @@ export function Hint({ simulation, cursor, puzzle, made }: HintProps) {
   const losing = useLosingMove(puzzle, made);
   const isLost = losing !== undefined;
   const mayBeLost = useSolution(puzzle, [])?.kind === 'found' && !isLost;
-  useEffect(() => {
-    const timer = mayBeLost ? setTimeout(() => void findSolution(puzzle, made), SEARCH_DELAY_MS) : undefined;
-    return () => clearTimeout(timer);
-  }, [mayBeLost, puzzle, made]);
+  useTimeout(mayBeLost && SEARCH_DELAY_MS, () => void findSolution(puzzle, made), [puzzle, made]);
   const hint = asked?.puzzle === puzzle && asked.line === lineOf(made) ? solution : undefined;
   const offers = offersAt(simulation, worldAt(simulation, cursor));
   const move = hint?.kind === 'found' ? hint.moves[0] : undefined;

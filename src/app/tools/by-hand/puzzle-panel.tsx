@@ -1,4 +1,5 @@
 /** Above the moves of a puzzle: its goal, the budget, hints and the result. */
+
 import { useEffect, useMemo } from 'react';
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
@@ -12,6 +13,7 @@ import type { Position } from '../../../teach/puzzle/position.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English, langOf } from '../../../views/ui/english-only.tsx';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { type OurPuzzle, PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
 import { session } from '../../document/session/session.ts';
@@ -52,9 +54,9 @@ function builtInPuzzleOf({ goal }: Game): OurPuzzle | undefined {
 
 function Unplayable({ reason }: { readonly reason: string }) {
   return (
-    <p className={controls.error} role="alert">
+    <Alert>
       {strings.cannotBePlayed} <English>{reason}</English>
-    </p>
+    </Alert>
   );
 }
 
@@ -92,12 +94,7 @@ function GameStatus(props: GameProps) {
   const { status, moves, left, next } = position;
   if (status === 'solved' || isFixed)
     return <Result {...props} position={position} shortest={best?.kind === 'found' ? best.moves.length : undefined} />;
-  if (status === 'refused')
-    return (
-      <p className={controls.error} role="alert">
-        {strings.refused(moves.length + 1)}
-      </p>
-    );
+  if (status === 'refused') return <Alert>{strings.refused(moves.length + 1)}</Alert>;
   const facts = [
     moves.length > 0 && strings.move(moves.length),
     best?.kind === 'found' && strings.shortestHas(best.moves.length),

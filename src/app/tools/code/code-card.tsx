@@ -1,5 +1,3 @@
-import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { type RefObject, use, useRef, useState } from 'react';
 import * as strings from '#strings/code.ts';
 import { earlierCode, showThatCode } from '#strings/drafts.ts';
@@ -12,9 +10,8 @@ import { useDrafts } from '../../base/browser/use-drafts.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
-import menu from '../../base/controls/menu.module.css';
-import { Menu } from '../../base/controls/menu.tsx';
-import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import { Menu, MenuItem } from '../../base/controls/menu.tsx';
+import { LabelledMenu, type MenuProps } from '../../base/controls/menu-button.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
 import type { BuiltInScenario } from '../../document/catalog/built-in-scenario.ts';
 import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
@@ -40,14 +37,8 @@ export function CodeCard() {
   return (
     <div className={controls.column}>
       <div className={`${controls.prompts} ${styles.tools}`}>
-        <MenuButton className={controls.button} Menu={Templates}>
-          {strings.templates}
-          <ChevronDown size={14} aria-hidden="true" />
-        </MenuButton>
-        <MenuButton className={controls.button} Menu={Exercises}>
-          {strings.exercises}
-          <ChevronDown size={14} aria-hidden="true" />
-        </MenuButton>
+        <LabelledMenu label={strings.templates} Menu={Templates} />
+        <LabelledMenu label={strings.exercises} Menu={Exercises} />
         <Files />
         <Button title={strings.layOutTheCodeShiftAlt} onClick={format}>
           {strings.format}
@@ -132,10 +123,12 @@ function Texts({ name, texts, ...props }: TextsProps) {
   return (
     <Menu name={name} side="bottom" {...props}>
       {Object.values(texts).map((one) => (
-        <DropdownMenu.Item key={one.title} className={menu.item} onSelect={() => setTimeout(() => openBuiltIn(one))}>
-          {one.title}
-          <span className={menu.hint}>{one.hint}</span>
-        </DropdownMenu.Item>
+        <MenuItem
+          key={one.title}
+          title={one.title}
+          hint={one.hint}
+          onSelect={() => setTimeout(() => openBuiltIn(one))}
+        />
       ))}
     </Menu>
   );

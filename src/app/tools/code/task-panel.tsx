@@ -1,7 +1,6 @@
 /** The task panel beside the code: the goal, the result of the last check, and the Hand in menu. */
 
 import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { useEffect } from 'react';
 import * as strings from '#strings/code.ts';
 import { asSentence, listOf } from '../../../core/base/words.ts';
@@ -16,9 +15,8 @@ import { copyText } from '../../base/browser/clipboard.ts';
 import { save } from '../../base/browser/download.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { Button } from '../../base/controls/button.tsx';
-import menu from '../../base/controls/menu.module.css';
-import { Menu } from '../../base/controls/menu.tsx';
-import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import { Menu, MenuItem } from '../../base/controls/menu.tsx';
+import { LabelledMenu, type MenuProps } from '../../base/controls/menu-button.tsx';
 import type { JobState } from '../../base/workers/job.ts';
 import { EXERCISES, hasTitle, nextOnLadder } from '../../document/catalog/exercises/exercises.ts';
 import { openBuiltIn } from '../../document/navigation/open-text.ts';
@@ -84,14 +82,8 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
         <Button look="primary" onClick={() => (check.status === 'running' ? useCheck.reset() : void checkWork())}>
           {check.status === 'running' ? strings.stop : strings.check}
         </Button>
-        <MenuButton className={controls.button} Menu={HandIn}>
-          {strings.handIn}
-          <ChevronDown size={14} aria-hidden="true" />
-        </MenuButton>
-        <MenuButton className={controls.button} Menu={More}>
-          {strings.more}
-          <ChevronDown size={14} aria-hidden="true" />
-        </MenuButton>
+        <LabelledMenu label={strings.handIn} Menu={HandIn} />
+        <LabelledMenu label={strings.more} Menu={More} />
         {next !== undefined && (
           <Button className={styles.next} onClick={() => void openBuiltIn(next)}>
             {strings.nextExercise(next.title)}
@@ -138,14 +130,8 @@ function gradeText({ solved, held, runs, missing, failures, orders }: Grade): st
 function HandIn(props: MenuProps) {
   return (
     <Menu name={strings.handIn} side="bottom" {...props}>
-      <DropdownMenu.Item className={menu.item} onSelect={() => void copyAnswer()}>
-        {strings.copyALink}
-        <span className={menu.hint}>{strings.itHoldsYourWholeAnswer}</span>
-      </DropdownMenu.Item>
-      <DropdownMenu.Item className={menu.item} onSelect={saveAnswer}>
-        {strings.saveAFile}
-        <span className={menu.hint}>{strings.giveTheFileYourName}</span>
-      </DropdownMenu.Item>
+      <MenuItem title={strings.copyALink} hint={strings.itHoldsYourWholeAnswer} onSelect={() => void copyAnswer()} />
+      <MenuItem title={strings.saveAFile} hint={strings.giveTheFileYourName} onSelect={saveAnswer} />
     </Menu>
   );
 }
@@ -153,18 +139,13 @@ function HandIn(props: MenuProps) {
 function More(props: MenuProps) {
   return (
     <Menu name={strings.more} side="bottom" {...props}>
-      <DropdownMenu.Item className={menu.item} onSelect={() => setTimeout(startAgain)}>
-        {strings.startAgain}
-        <span className={menu.hint}>{strings.theExerciseAsItWas}</span>
-      </DropdownMenu.Item>
-      <DropdownMenu.Item className={menu.item} onSelect={setExercise}>
-        {strings.useTheClaims}
-        <span className={menu.hint}>{strings.forTeachersWhoWriteAn}</span>
-      </DropdownMenu.Item>
-      <DropdownMenu.Item className={menu.item} onSelect={() => location.assign('#/grade')}>
-        {strings.gradeAnswers}
-        <span className={menu.hint}>{strings.forTeachersATable}</span>
-      </DropdownMenu.Item>
+      <MenuItem title={strings.startAgain} hint={strings.theExerciseAsItWas} onSelect={() => setTimeout(startAgain)} />
+      <MenuItem title={strings.useTheClaims} hint={strings.forTeachersWhoWriteAn} onSelect={setExercise} />
+      <MenuItem
+        title={strings.gradeAnswers}
+        hint={strings.forTeachersATable}
+        onSelect={() => location.assign('#/grade')}
+      />
     </Menu>
   );
 }

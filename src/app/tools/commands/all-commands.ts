@@ -11,6 +11,7 @@ import { openTab } from '../../document/open/open-tab.ts';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openPopover, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { showDiagram, showManyRuns } from '../../player/picture/tool-views.ts';
 import type { Command } from './commands.ts';
 import { ask, commands, compare } from './commands.ts';
@@ -55,10 +56,7 @@ export function switchTheme(): void {
 }
 
 function saveShiviz(): void {
-  import('../share/shiviz-export.ts').then(
-    ({ saveShivizLog }) => saveShivizLog(),
-    () => session.tell(strings.exportNotLoaded),
-  );
+  whenLoaded(import('../share/shiviz-export.ts'), ({ saveShivizLog }) => saveShivizLog(), strings.exportNotLoaded);
 }
 
 async function copyLink(): Promise<void> {

@@ -11,6 +11,7 @@ import { goToEnd, goToMoment } from '../../document/session/playing.ts';
 import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
 import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 
 export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
 
@@ -114,7 +115,7 @@ export function compare(): void {
 }
 
 function withActions(act: (actions: typeof import('../../player/offers/take-offer.ts')) => void): void {
-  import('../../player/offers/take-offer.ts').then(act, () => session.tell(pageNotLoaded));
+  whenLoaded(import('../../player/offers/take-offer.ts'), act);
 }
 
 function onProcess(kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {

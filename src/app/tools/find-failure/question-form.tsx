@@ -4,6 +4,7 @@ import * as strings from '#strings/explore.ts';
 import { aimedSpace, allowanceOf, possibleKinds } from '../../../analysis/explore/space.ts';
 import { safetyClaimsOf, targetsOf } from '../../../analysis/explore/target.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { OptionFields } from '../scenario/options-editor.tsx';
@@ -88,21 +89,16 @@ function FaultChoice({ question }: FieldProps) {
     { title: strings.noFaults, kinds: [] },
   ];
   const chosen = choices.findIndex(({ kinds }) => kinds.join() === settings.kinds.join());
+  const others = chosen < 0 ? [{ id: chosen, title: strings.chosenFaults }] : [];
   return (
     <div className={controls.row}>
       <label className={controls.row}>
         <span className={controls.label}>{strings.faults}</span>
-        <select
+        <Select
           value={chosen}
-          onChange={({ target }) => change(question, { kinds: choices[Number(target.value)]?.kinds ?? settings.kinds })}
-        >
-          {choices.map(({ title }, index) => (
-            <option key={title} value={index}>
-              {title}
-            </option>
-          ))}
-          {chosen < 0 && <option value={chosen}>{strings.chosenFaults}</option>}
-        </select>
+          choices={[...choices.map(({ title }, id) => ({ id, title })), ...others]}
+          onChoose={(id) => change(question, { kinds: choices[id]?.kinds ?? settings.kinds })}
+        />
       </label>
       <span className={controls.hint}>
         {allowanceOf(settings).isTimely ? strings.timersKeepTheirLengths : strings.timeoutsNeedNoFailure}
@@ -192,23 +188,15 @@ function FaultFields({ question }: FieldProps) {
 
 export function TargetField({ question }: FieldProps) {
   const { protocol, settings } = question;
+  const any = safetyClaimsOf(protocol).length > 0 ? [{ id: '', title: strings.anySafetyClaim }] : [];
+  const groups = GROUPS.map(({ of, label }) => ({
+    title: label,
+    choices: targetsOf(protocol).filter(({ kind }) => kind === of),
+  }));
   return (
     <label className={styles.wide}>
       {strings.lookFor}
-      <select value={settings.claim} onChange={(event) => change(question, { claim: event.target.value })}>
-        {safetyClaimsOf(protocol).length > 0 && <option value="">{strings.anySafetyClaim}</option>}
-        {GROUPS.map(({ of, label }) => (
-          <optgroup key={of} label={label}>
-            {targetsOf(protocol)
-              .filter(({ kind }) => kind === of)
-              .map(({ id, title }) => (
-                <option key={id} value={id}>
-                  {title}
-                </option>
-              ))}
-          </optgroup>
-        ))}
-      </select>
+      <Select value={settings.claim} choices={[...any, ...groups]} onChoose={(claim) => change(question, { claim })} />
     </label>
   );
 }

@@ -10,6 +10,7 @@ import { followRoles } from '../../../store/follow-roles.ts';
 import { briefDepartures } from '../../../story/departures.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { session, useScenario } from '../../document/session/session.ts';
 import { type QuestionKind, showView, useUi } from '../../document/session/ui.ts';
@@ -104,11 +105,7 @@ function SearchButton({ question }: { readonly question: Question }) {
       <Button ref={button} look={isBusy ? undefined : 'primary'} onClick={isBusy ? stopSearch : search}>
         {isBusy ? strings.stop : strings.search}
       </Button>
-      {refused?.question === question && (
-        <p role="alert" className={controls.error}>
-          {refused.problem}
-        </p>
-      )}
+      <Alert>{refused?.question === question && refused.problem}</Alert>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 /** A card for each process, on which its role and fields are set. */
+
 import { X } from 'lucide-react';
 import { type KeyboardEvent, useId } from 'react';
 import * as strings from '#strings/goal.ts';
@@ -10,8 +11,9 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { nameOf } from '../../../story/names.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { plainOptions, Select } from '../../../views/ui/select.tsx';
 import { toneClass } from '../../../views/ui/tone.ts';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import type { Card } from './card.ts';
 import styles from './cards.module.css';
 import { type FieldProps, LogField } from './log-field.tsx';
@@ -86,11 +88,12 @@ function ProcessCard({ card, scenario, protocol, onSet }: Omit<CardsProps, 'card
           </p>
         )}
       </div>
-      <Button
-        look="plain"
+      <IconButton
+        Icon={X}
+        size={14}
+        name={strings.clearCard(name)}
         className={styles.small}
-        aria-label={strings.clearCard(name)}
-        title={strings.clearCard(name)}
+        isTitled
         aria-disabled={set.length === 0}
         onClick={() =>
           onSet(
@@ -99,30 +102,24 @@ function ProcessCard({ card, scenario, protocol, onSet }: Omit<CardsProps, 'card
             '',
           )
         }
-      >
-        <X size={14} aria-hidden="true" />
-      </Button>
+      />
     </fieldset>
   );
 }
 
 function RoleField({ field, label, roles, onSet }: FieldProps & { readonly roles: readonly Role[] }) {
   const { text, placeholder, suggestions } = field;
-  const option = ({ id, title }: Pick<Role, 'id' | 'title'>) => (
-    <option key={id} value={id}>
-      {title}
-    </option>
-  );
   const isListed = ['', DOWN, ...suggestions].includes(text);
+  const choices = [
+    { id: '', title: placeholder },
+    ...plainOptions(isListed ? [] : [text]),
+    ...roles.filter(({ id }) => suggestions.includes(id)),
+    { id: DOWN, title: strings.down },
+  ];
   return (
     <label className={styles.field}>
       <span className={controls.label}>{field.name}</span>
-      <select aria-label={label} data-is-set={text !== ''} value={text} onChange={({ target }) => onSet(target.value)}>
-        {option({ id: '', title: placeholder })}
-        {isListed || option({ id: text, title: text })}
-        {roles.filter(({ id }) => suggestions.includes(id)).map(option)}
-        {option({ id: DOWN, title: strings.down })}
-      </select>
+      <Select aria-label={label} data-is-set={text !== ''} value={text} choices={choices} onChoose={onSet} />
     </label>
   );
 }

@@ -14,10 +14,11 @@ import { hasGoal } from '../../../story/goal.ts';
 import { originOf } from '../../../story/origin.ts';
 import { countOf, type ShownClaim } from '../../../story/standing.ts';
 import { openTab } from '../../document/open/open-tab.ts';
-import { session, useSimulation } from '../../document/session/session.ts';
+import { useSimulation } from '../../document/session/session.ts';
 import { useAnswer, useHasAnswer, useOutcome } from '../../document/session/told.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
+import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { Ending, WholeAnswer } from '../../player/effects/answer.tsx';
 import { ShowPath } from '../../player/effects/effect-text.tsx';
 import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
@@ -93,10 +94,7 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
 function ShowWhy({ effect, onPress }: { readonly effect: Effect | undefined; readonly onPress: () => void }) {
   const show = () => {
     onPress();
-    import('../../player/effects/show-why.ts').then(
-      (module) => module.showWhy(effect),
-      () => session.tell(couldNotLoad),
-    );
+    whenLoaded(import('../../player/effects/show-why.ts'), (module) => module.showWhy(effect), couldNotLoad);
   };
   return (
     <button type="button" className={styles.action} onClick={show}>
@@ -107,10 +105,7 @@ function ShowWhy({ effect, onPress }: { readonly effect: Effect | undefined; rea
 
 function FindUnlucky({ risk }: { readonly risk: Risk }) {
   const search = () =>
-    import('../find-failure/find-unlucky.ts').then(
-      (module) => module.findUnlucky(risk),
-      () => session.tell(couldNotLoad),
-    );
+    whenLoaded(import('../find-failure/find-unlucky.ts'), (module) => module.findUnlucky(risk), couldNotLoad);
   return (
     <button type="button" className={styles.action} onClick={search}>
       {findUnlucky}

@@ -8,7 +8,7 @@ import { findAssumptionNotes } from '../../../story/outcome/unmet-assumptions.ts
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { TabList } from '../../../views/ui/tabs.tsx';
-import { Button } from '../../base/controls/button.tsx';
+import { IconButton } from '../../base/controls/button.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
@@ -54,15 +54,13 @@ export function InspectorCard({ hasGuide = false }: { readonly hasGuide?: boolea
           onPress={(id) => id === 'rules' && revealAside()}
         />
         {canClose && (
-          <Button
-            look="plain"
-            className={controls.icon}
-            aria-label={strings.closeTheInspector}
-            title={strings.closeTheInspector}
+          <IconButton
+            Icon={X}
+            size={17}
+            name={strings.closeTheInspector}
+            isTitled
             onClick={() => useUi.setState({ tab: 'guide' })}
-          >
-            <X size={17} aria-hidden="true" />
-          </Button>
+          />
         )}
       </div>
       <Tabs.Content key={tab} value={tab} className={styles.content} data-tab={tab}>

@@ -8,9 +8,10 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { plainOptions, Select } from '../../../views/ui/select.tsx';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
-import { Button } from '../../base/controls/button.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
@@ -72,15 +73,12 @@ function Head({ draft }: { readonly draft: Draft }) {
         value={lesson.title}
         onChange={(event) => changeLesson({ title: oneLine(event.target.value) })}
       />
-      <select
+      <Select
         aria-label={strings.level}
         value={lesson.level}
-        onChange={({ target }) => changeLesson({ level: LEVELS.find((one) => one === target.value) ?? LEVELS[0] })}
-      >
-        {LEVELS.map((level) => (
-          <option key={level}>{level}</option>
-        ))}
-      </select>
+        choices={plainOptions(LEVELS)}
+        onChoose={(level) => changeLesson({ level })}
+      />
       <Status obstacle={lesson.steps.length === 0 ? undefined : obstacle} said={said?.of === lesson ? said.text : ''} />
       <Actions draft={draft} ready={obstacle === undefined} onSay={onSay} />
     </div>
@@ -137,15 +135,13 @@ function Actions({ draft, ready, onSay }: ActionsProps) {
         <Save size={14} aria-hidden="true" />
         {strings.exportLabel}
       </MenuButton>
-      <Button
-        look="plain"
-        className={controls.icon}
-        aria-label={strings.closeTheEditor}
+      <IconButton
+        Icon={X}
+        size={15}
+        name={strings.closeTheEditor}
         title={strings.closeTheEditorTheLesson}
         onClick={() => void close()}
-      >
-        <X size={15} aria-hidden="true" />
-      </Button>
+      />
     </>
   );
 }

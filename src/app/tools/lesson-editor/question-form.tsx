@@ -1,4 +1,5 @@
 /** Edits a step's question: multiple choice, or picking a process, link or event. */
+
 import { Plus, X } from 'lucide-react';
 import { useId } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
@@ -7,7 +8,8 @@ import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../te
 import { MAX_CHOICES } from '../../../teach/lesson/limits.ts';
 import { ANY_OTHER, reasonForPress, withReasonForAnyOther } from '../../../teach/lesson/wrong-presses.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { Select } from '../../../views/ui/select.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { answerFrom } from '../lessons/picked-answer.ts';
@@ -34,19 +36,12 @@ export function QuestionForm({ question, onChange }: FormProps<Question | undefi
   return (
     <fieldset className={styles.part}>
       <legend className={controls.label}>{strings.question}</legend>
-      <select
+      <Select
         aria-label={strings.kindOfQuestion}
         value={kind}
-        onChange={({ target }) =>
-          onChange(withKind(KINDS.find(([id]) => id === target.value)?.[0] ?? 'none', question))
-        }
-      >
-        {KINDS.map(([id, title]) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
+        choices={KINDS.map(([id, title]) => ({ id, title }))}
+        onChoose={(id) => onChange(withKind(id, question))}
+      />
       {question !== undefined && (
         <>
           <Line
@@ -109,14 +104,12 @@ function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
           )}
           <Line name={strings.choice(index + 1)} value={choice.text} onChange={(text) => change(index, { text })} />
           {choices.length > 2 && (
-            <Button
-              look="plain"
-              className={controls.icon}
-              aria-label={strings.deleteChoice(index + 1)}
+            <IconButton
+              Icon={X}
+              size={14}
+              name={strings.deleteChoice(index + 1)}
               onClick={() => set(choices.toSpliced(index, 1))}
-            >
-              <X size={14} aria-hidden="true" />
-            </Button>
+            />
           )}
           {byRun && (
             <QueryLine

@@ -1,7 +1,7 @@
 /** A step's text, question and task, and the navigation buttons. */
 
 import { ArrowLeft, ArrowRight } from 'lucide-react';
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/lessons.ts';
 import { nameOf } from '../../../story/names.ts';
@@ -9,6 +9,7 @@ import { keyOfStep } from '../../../teach/lesson/ids.ts';
 import type { LessonStep } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { RichText } from '../../base/controls/rich-text.tsx';
@@ -201,7 +202,7 @@ function Back({ onClick }: { readonly onClick: Act }) {
 
 /** Enter and → press the main button, and ← goes back, unless the focused element uses the key. */
 function useKeys(main: Act, back: Act): void {
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
+  const onKey = (event: KeyboardEvent) => {
     const { key, target } = event;
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !(target instanceof Element)) return;
     const isReading = target.matches('body, [data-step-text]');
@@ -209,9 +210,6 @@ function useKeys(main: Act, back: Act): void {
     if (!isArrow && !(key === 'Enter' && (isReading || target.matches('[data-step-text] [type="radio"]')))) return;
     event.preventDefault();
     (key === 'ArrowLeft' ? back : main)?.();
-  });
-  useEffect(() => {
-    addEventListener('keydown', onKey, true);
-    return () => removeEventListener('keydown', onKey, true);
-  }, []);
+  };
+  useListener('keydown', onKey, { capture: true });
 }

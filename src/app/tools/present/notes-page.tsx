@@ -1,9 +1,11 @@
 /** The speaker notes window: the current and next step, a timer, and remote controls for the presentation. */
+
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/presenter.ts';
 import { own } from '../../../core/base/own.ts';
 import { withNames } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useListener } from '../../../views/ui/use-listener.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { RichText } from '../../base/controls/rich-text.tsx';
 import styles from './notes-page.module.css';
@@ -30,15 +32,13 @@ export function NotesPage() {
       send('seen');
     };
     send('hello');
-    const onKey = (event: KeyboardEvent) => {
-      const kind = event.ctrlKey || event.metaKey || event.altKey ? undefined : own(KEYS, event.key);
-      if (kind === undefined) return;
-      event.preventDefault();
-      send(kind);
-    };
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
   }, [channel]);
+  useListener('keydown', (event: KeyboardEvent) => {
+    const kind = event.ctrlKey || event.metaKey || event.altKey ? undefined : own(KEYS, event.key);
+    if (kind === undefined) return;
+    event.preventDefault();
+    send(kind)();
+  });
   const send = (kind: Remote['kind']) => () => channel.postMessage({ kind } satisfies Remote);
   return (
     <main className={styles.page}>

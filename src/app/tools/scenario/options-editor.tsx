@@ -10,6 +10,7 @@ import type { Edit } from '../../../store/edits.ts';
 import { setOption, setProcessOption } from '../../../store/option-edits.ts';
 import { departureFrom } from '../../../story/departures.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
@@ -44,25 +45,22 @@ export function OptionFields({ scenario, protocol, onEdit }: OptionFieldsProps) 
   const optionsOf = (id: ProcessId) => options.filter((option) => usersOf(option, scenario, protocol).includes(id));
   const owners = [...processes, ...clients].filter((id) => optionsOf(id).length > 0);
   const process = owners.includes(chosen) ? chosen : undefined;
+  const ownerOption = (id: ProcessId) => ({
+    id,
+    title: strings.alone(id) + (processOptions[id] ? strings.ownValues : ''),
+  });
   const shown = process === undefined ? options : optionsOf(process);
   return (
     <>
       {owners.length > 0 && (
         <label className={controls.row}>
           {strings.forLabel}
-          <select
-            value={process ?? ''}
-            onChange={(event) => setChosen(event.target.value)}
+          <Select
             aria-label={strings.process}
-          >
-            <option value="">{strings.allProcesses}</option>
-            {owners.map((id) => (
-              <option key={id} value={id}>
-                {strings.alone(id)}
-                {processOptions[id] === undefined ? '' : strings.ownValues}
-              </option>
-            ))}
-          </select>
+            value={process ?? ''}
+            choices={[{ id: '', title: strings.allProcesses }, ...owners.map(ownerOption)]}
+            onChoose={setChosen}
+          />
         </label>
       )}
       <div className={styles.options}>
@@ -153,13 +151,11 @@ function OptionField({ option, value, ceiling, departure, set }: OptionFieldProp
       return (
         <label className={controls.row}>
           {option.title}
-          <select value={String(value)} onChange={(event) => set(event.target.value)}>
-            {option.choices.map((choice) => (
-              <option key={choice} value={choice}>
-                {inForce(choice, choice)}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={String(value)}
+            choices={option.choices.map((id) => ({ id, title: inForce(id, id) }))}
+            onChoose={set}
+          />
         </label>
       );
   }

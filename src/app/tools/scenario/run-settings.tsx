@@ -6,7 +6,7 @@ import * as strings from '#strings/workbench.ts';
 import { SPEEDS } from '../../../store/play-state.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import menu from '../../base/controls/menu.module.css';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
 import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
@@ -46,12 +46,8 @@ export function RunSettings({ opener, onClose }: MenuProps) {
 function Steps() {
   return (
     <div className={styles.group}>
-      <Button look="plain" className={controls.icon} aria-label={strings.toTheStart} onClick={() => session.seek(0)}>
-        <ChevronFirst size={18} aria-hidden="true" />
-      </Button>
-      <Button look="plain" className={controls.icon} aria-label={strings.toTheEnd} onClick={goToEnd}>
-        <ChevronLast size={18} aria-hidden="true" />
-      </Button>
+      <IconButton Icon={ChevronFirst} size={18} name={strings.toTheStart} onClick={() => session.seek(0)} />
+      <IconButton Icon={ChevronLast} size={18} name={strings.toTheEnd} onClick={goToEnd} />
       <EventCount />
     </div>
   );
@@ -98,12 +94,8 @@ function Speed() {
 function Zoom() {
   return (
     <div className={`${styles.group} ${styles.zoom}`}>
-      <Button look="plain" className={controls.icon} aria-label={strings.zoomOut} onClick={() => zoomBy(1 / 0.6)}>
-        <ZoomOut size={16} aria-hidden="true" />
-      </Button>
-      <Button look="plain" className={controls.icon} aria-label={strings.zoomIn} onClick={() => zoomBy(0.6)}>
-        <ZoomIn size={16} aria-hidden="true" />
-      </Button>
+      <IconButton Icon={ZoomOut} size={16} name={strings.zoomOut} onClick={() => zoomBy(1 / 0.6)} />
+      <IconButton Icon={ZoomIn} size={16} name={strings.zoomIn} onClick={() => zoomBy(0.6)} />
     </div>
   );
 }

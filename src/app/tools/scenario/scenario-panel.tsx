@@ -7,12 +7,12 @@ import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { printCommented } from '../../../core/scenario/text/comments.ts';
 import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import { setCast } from '../../../store/cast-edits.ts';
-import { problemText } from '../../../store/in-english.ts';
 import { plannedRun } from '../../../store/live.ts';
 import { setDuration } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { useDrafts } from '../../base/browser/use-drafts.ts';
+import { ProblemList } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
@@ -91,7 +91,11 @@ export function ScenarioText() {
         onChange={(next) => typeText(next, printed)}
         onApply={applyTyped}
       />
-      <Problems problems={problems} />
+      {problems.length > 0 && (
+        <div id="scenario-problems" role="alert">
+          <ProblemList className={styles.problems} problems={problems} />
+        </div>
+      )}
       {text === printed && <Warnings printed={printed} />}
       {text === printed && (scenario.marks || scenario.plot) && <RunWarnings />}
       {isStale && (
@@ -121,19 +125,6 @@ export function ScenarioText() {
 /** Safari does not focus buttons. The focus would leave the section, which would apply the text. */
 function keepFocus(event: MouseEvent): void {
   event.preventDefault();
-}
-
-function Problems({ problems }: { readonly problems: readonly Problem[] }) {
-  if (problems.length === 0) return null;
-  return (
-    <div id="scenario-problems" role="alert">
-      <ul className={`${controls.problems} ${styles.problems}`}>
-        {problems.map((problem) => (
-          <li key={problemText(problem)}>{problemText(problem)}</li>
-        ))}
-      </ul>
-    </div>
-  );
 }
 
 function Warnings({ printed }: { readonly printed: string }) {

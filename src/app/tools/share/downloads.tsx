@@ -6,6 +6,7 @@ import type { ReportProgress } from '../../../media/encode-film.ts';
 import { nextTask } from '../../../scheduling/next-task.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { save } from '../../base/browser/download.ts';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import styles from './media.module.css';
 
@@ -52,11 +53,7 @@ export function Downloads({ title, downloads, mainButton }: DownloadsProps) {
       <span role="status" className={controls.hint}>
         {job.status === 'idle' && job.message}
       </span>
-      {job.status === 'idle' && job.problem && (
-        <p role="alert" className={controls.error}>
-          {job.problem}
-        </p>
-      )}
+      {job.status === 'idle' && job.problem && <Alert>{job.problem}</Alert>}
     </div>
   );
 }

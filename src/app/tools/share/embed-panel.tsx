@@ -14,7 +14,7 @@ import { useSession } from '../../document/session/session.ts';
 import { useView } from '../../player/picture/use-view.ts';
 import { useShownFigure } from '../../player/picture/watching.ts';
 import { frameHtml } from './addresses.ts';
-import { CopyField, KeepLanguage, NoAddress, Select, Switch } from './fields.tsx';
+import { CopyField, KeepLanguage, NoAddress, SelectField, Switch } from './fields.tsx';
 import type { TabProps } from './panel-props.ts';
 import styles from './share.module.css';
 import { useStart } from './use-start.ts';
@@ -60,8 +60,8 @@ export function EmbedPanel({ lesson }: TabProps) {
       <p className={controls.hint}>{isOnDisk ? strings.openedFromDisk : strings.pasteTheCode}</p>
       <div className={styles.options}>
         {isRun && <RadioButtons name={strings.frameShows} choices={VIEWS} value={view} onChoose={setView} />}
-        <Select {...select} />
-        <Select name={exportStrings.theme} choices={THEMES} value={theme} onChange={setTheme} />
+        <SelectField {...select} />
+        <SelectField name={exportStrings.theme} choices={THEMES} value={theme} onChange={setTheme} />
         {!isRun && <Switch name={strings.reportScore} value={reportsScore} onChange={setReportsScore} />}
         <KeepLanguage value={keepsLanguage} onChange={setKeepsLanguage} />
       </div>

@@ -1,8 +1,10 @@
 /** Controls that several tabs of Share have. */
+
 import { useState } from 'react';
 import { languages } from '#language';
 import * as strings from '#strings/share.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import type { Choice } from '../../../views/ui/tabs.tsx';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { Button } from '../../base/controls/button.tsx';
@@ -42,22 +44,16 @@ interface FieldProps<Value> {
   readonly onChange: (value: Value) => void;
 }
 
-export interface SelectProps<Id extends string> extends FieldProps<Id> {
+export interface SelectFieldProps<Id extends string> extends FieldProps<Id> {
   readonly name: string;
   readonly choices: readonly Choice<Id>[];
 }
 
-export function Select<Id extends string>({ name, choices, value, onChange }: SelectProps<Id>) {
+export function SelectField<Id extends string>({ name, choices, value, onChange }: SelectFieldProps<Id>) {
   return (
     <label className={styles.option}>
       {name}
-      <select value={value} onChange={({ target }) => onChange(choices[target.selectedIndex]?.id ?? value)}>
-        {choices.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
+      <Select value={value} choices={choices} onChoose={onChange} />
     </label>
   );
 }

@@ -1,12 +1,14 @@
 /** Share → GIF and video: a preview that plays the film's own frames, and the two files. */
+
 import { Pause, Play } from 'lucide-react';
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import * as strings from '#strings/media.ts';
 import { plainText } from '../../../draw/sentence.ts';
 import { encodeFilm, type ReportProgress } from '../../../media/encode-film.ts';
 import { type Film, planFilm } from '../../../media/film.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useTimeout } from '../../../views/ui/use-timeout.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { type Download, Downloads } from './downloads.tsx';
 import { Painted } from './illustration-parts.tsx';
@@ -56,11 +58,8 @@ function FilmPreview({ film, children }: { readonly film: Film | undefined; read
     chosen ?? frames.findIndex(({ towards }, index) => towards === undefined && index + 1 >= frames.length / 2);
   const frame = frames[place];
   const picture = useMemo(() => frame && film?.draw(frame), [film, frame]);
-  useEffect(() => {
-    if (!isPlaying || frame === undefined) return;
-    const timer = setTimeout(() => setPlace((place + 1) % frames.length), frame.durationMs);
-    return () => clearTimeout(timer);
-  }, [isPlaying, frame, place, frames.length]);
+  const advance = () => setPlace((place + 1) % frames.length);
+  useTimeout(isPlaying && (frame?.durationMs ?? false), advance, [frame, place]);
   const toggle = () => {
     setPlace(chosen ?? 0);
     setPlaying(!isPlaying);

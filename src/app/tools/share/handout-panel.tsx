@@ -1,8 +1,10 @@
 /** Share → Handout. While it is open, the browser prints the handout instead of the page. */
+
 import { createPortal } from 'react-dom';
 import * as strings from '#strings/media.ts';
 import type { Deck, Format } from '../../../media/slides.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { QrCode } from '../../base/controls/qr-code.tsx';
 import sheet from './handout.module.css';
@@ -25,12 +27,7 @@ export function HandoutPanel(props: PanelProps) {
   const [style, setStyle] = useStyle(props);
   const linkTo = linkerFor(props, style);
   const deck = useDeck(props, style, HANDOUT);
-  if (deck?.ok === false)
-    return (
-      <p role="alert" className={controls.error}>
-        {deck.error}
-      </p>
-    );
+  if (deck?.ok === false) return <Alert>{deck.error}</Alert>;
   const handout = deck && { title, deck: deck.value, link: lesson === undefined ? linkTo() : linkToStep() };
   return (
     <div className={styles.panel}>

@@ -13,7 +13,7 @@ import { sharedAddress } from '../../document/open/shared-address.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { WordsField } from '../../player/marks/words-field.tsx';
 import { useShownFigure } from '../../player/picture/watching.ts';
-import { CopyField, KeepLanguage, NoAddress, Select } from './fields.tsx';
+import { CopyField, KeepLanguage, NoAddress, SelectField } from './fields.tsx';
 import type { TabProps } from './panel-props.ts';
 import styles from './share.module.css';
 import { useStart } from './use-start.ts';
@@ -37,7 +37,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
     <div className={styles.panel}>
       <CopyField name={strings.link} action={strings.copyLink} text={link} testId="link" />
       <div className={styles.options}>
-        <Select {...select} />
+        <SelectField {...select} />
         <KeepLanguage value={keepsLanguage} onChange={setKeepsLanguage} />
       </div>
       {lesson === undefined && <Words question={question} onAsk={setQuestion} />}

@@ -5,6 +5,7 @@ import * as strings from '#strings/export.ts';
 import { hashSteps } from '../../../core/sim/trace-json.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { copyFile, DATA_FILES, saveFile } from './data-files.ts';
 import styles from './share.module.css';
@@ -64,11 +65,7 @@ function Line({ title, actions }: { readonly title: string; readonly actions: re
           </Button>
         ))}
       </div>
-      {problem !== undefined && (
-        <p ref={bringIntoView} role="alert" className={controls.error}>
-          {problem}
-        </p>
-      )}
+      <Alert ref={bringIntoView}>{problem}</Alert>
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { type PictureFormat, pictureBytes } from '../../../media/picture-bytes.t
 import type { PictureFile } from '../../../media/picture-file.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { markdownImage, runAddress } from './addresses.ts';
@@ -93,11 +94,7 @@ export function CopyImage({ make }: { readonly make: (() => Promise<MadeFile>) |
       <Button look="primary" aria-live="polite" disabled={make === undefined} onClick={make && (() => copy(make()))}>
         {isCopied ? copied : strings.copyImage}
       </Button>
-      {isCopied === false && (
-        <p role="alert" className={controls.error}>
-          {copyingNotAllowed}
-        </p>
-      )}
+      {isCopied === false && <Alert>{copyingNotAllowed}</Alert>}
     </>
   );
 }

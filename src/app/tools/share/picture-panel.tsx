@@ -14,6 +14,7 @@ import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { plainTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { WordsField } from '../../player/marks/words-field.tsx';
 import { useView } from '../../player/picture/use-view.ts';
@@ -59,11 +60,7 @@ export function PicturePanel() {
           onSave={(text) => editTitle(session, text, rename)}
         />
       )}
-      {warning && (
-        <p role="alert" className={controls.error}>
-          {warning}
-        </p>
-      )}
+      <Alert>{warning}</Alert>
       {!isNotice && (
         <>
           <PictureDownloads

@@ -13,6 +13,7 @@ import { DECK, FONT_SIZES, layOutSlide, PAGE } from '../../../media/slide-layout
 import { hasLongLink, MAX_DECK_LINK_LENGTH, type Slide } from '../../../media/slides.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { Downloads } from './downloads.tsx';
 import { ColoredSentence, Painted, Paragraphs } from './illustration-parts.tsx';
@@ -32,12 +33,7 @@ export function SlidesPanel(props: PanelProps) {
   const linkTo = linkerFor(props, style);
   const [place, setPlace] = useState(0);
   const deck = useDeck(props, style, DECK);
-  if (deck?.ok === false)
-    return (
-      <p role="alert" className={controls.error}>
-        {deck.error}
-      </p>
-    );
+  if (deck?.ok === false) return <Alert>{deck.error}</Alert>;
   const { slides: drawn = [], omitted = 0 } = deck?.value ?? {};
   const first = lesson ? lessonTitleSlide(lesson, linkToStep()) : titleSlide(run, title, linkTo());
   const rules = lesson ? [] : ruleSlides(run, style.theme, linkTo());

@@ -13,7 +13,7 @@ import { FAULT_TITLES } from '../../../story/map/tell-map.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useMayLookAhead } from '../../player/background/use-sees-ahead.ts';
 import { useView, type View } from '../../player/picture/use-view.ts';
-import { Select, Switch } from './fields.tsx';
+import { SelectField, Switch } from './fields.tsx';
 import type { PanelProps } from './panel-props.ts';
 
 interface FieldProps {
@@ -45,7 +45,7 @@ export function FigureField({ protocol, style, onChange, hasMaps = true }: Figur
   const titles = [{ id: 'timeline', title: strings.timeline }, ...figureTitles(protocol)];
   const choices = pictureIds(protocol).map((id) => titles.find((one) => one.id === id) ?? { id, title: figureTitle });
   return (
-    <Select
+    <SelectField
       name={strings.picture}
       choices={[...choices, ...maps, ...(maps.length > 0 ? [{ id: PLOT_FIGURE, title: plot }] : [])]}
       value={style.figure ?? 'scene'}

@@ -10,13 +10,13 @@ import { timelinePairs } from '../../document/session/timeline-view.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 import { type Address, lessonAddress, runAddress, type SharedLesson } from './addresses.ts';
-import type { SelectProps } from './fields.tsx';
+import type { SelectFieldProps } from './fields.tsx';
 
 interface Start {
   /** A time of the run, or a step of the lesson from 0; undefined: the beginning. */
   readonly place: number | undefined;
   readonly address: Address;
-  readonly select: SelectProps<string>;
+  readonly select: SelectFieldProps<string>;
 }
 
 /** `isAtPlayhead`: a run opens there until the user chooses another place. With a `question` it opens paused. */

@@ -1,6 +1,6 @@
 /** Keeps one picture, wider than the view, and moves it while the view pans inside it; redraws only when it must. */
 
-import { memo, useEffect, useMemo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import { atOnce } from '../../../core/base/at-once.ts';
 import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
@@ -15,6 +15,7 @@ import type { Tones } from '../../../draw/timeline/tones.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { classes } from '../../ui/classes.ts';
+import { useTimeout } from '../../ui/use-timeout.ts';
 import styles from './picture.module.css';
 import { PictureCanvas } from './picture-canvas.tsx';
 import { ShapeLayer } from './shape-layer.tsx';
@@ -129,11 +130,7 @@ function useInSteps(run: DrawnRun, isGrowing: boolean): DrawnRun {
   const waits =
     isGrowing && drawn !== run && run.trace.length < drawn.trace.length * GROWTH && run.trace.continues(drawn.trace);
   if (!waits && drawn !== run) keep(run);
-  useEffect(() => {
-    if (!waits) return;
-    const timer = setTimeout(() => keep(run), STOPPED_MS);
-    return () => clearTimeout(timer);
-  }, [waits, run]);
+  useTimeout(waits && STOPPED_MS, () => keep(run), [run]);
   return waits ? drawn : run;
 }
 
@@ -143,12 +140,7 @@ function useFrame(scale: TimeScale, duration: Micros, dense: boolean): Frame {
   const usable = fits && covers(kept, scale, duration);
   const frame = useMemo(() => (usable ? kept : frameOf(scale, duration)), [usable, kept, scale, duration]);
   if (frame !== kept) keep(frame);
-  const stretched = !isSameRate(frame, scale);
-  useEffect(() => {
-    if (!stretched) return;
-    const timer = setTimeout(() => keep(frameOf(scale, duration)), REDRAW_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [stretched, scale, duration]);
+  useTimeout(!isSameRate(frame, scale) && REDRAW_DELAY_MS, () => keep(frameOf(scale, duration)), [scale, duration]);
   return frame;
 }
 
