@@ -23,7 +23,6 @@ export interface Intents {
   readonly onWindow: (window: TimeSpan) => void;
   /** `settled` is false during a drag: the run is recomputed, but no undo entry is added. */
   readonly onChangeFault: (index: number, fault: Fault, settled: boolean) => void;
-  readonly onAddFault: (fault: Fault) => void;
   readonly onRemoveFault: (index: number) => void;
   /** Moves the global stabilization time. `settled` is as in `onChangeFault`. */
   readonly onMoveGst: (at: TrueTime, settled: boolean) => void;

@@ -9,7 +9,7 @@ import { extra } from '../../views/ui/lazy.tsx';
 import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { Button } from '../base/controls/button.tsx';
-import { useOpen } from '../document/open/open.ts';
+import { useIsStory, useOpen } from '../document/open/open.ts';
 import { session, useSession } from '../document/session/session.ts';
 import { useFindings } from '../document/session/use-findings.ts';
 import styles from './notices.module.css';
@@ -33,7 +33,7 @@ export function Notices() {
   useTimeout(notice !== undefined && SHOWN_MS, () => setHidden(notice), [notice]);
   const isPresented = useOpen((state) => state.isPresenting);
   const isRecorded = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
-  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
+  const isStory = useIsStory();
   // These places have a button that undoes edits, and nothing may cover their picture.
   const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
   const shown = notice !== undefined && notice !== hidden && !notice.isSpokenOnly && !(isQuiet && notice.undoable);

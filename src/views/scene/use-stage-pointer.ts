@@ -21,10 +21,10 @@ export interface Surface extends ProcessPositions {
   /** `pressedAt` is the real time of a press. With it, recent positions of moving targets also count. */
   pick(point: Point, pressedAt?: number): Target | undefined;
   /** The time under a point of a chart. */
-  timeAt?(point: Point): number | undefined;
+  timeAt(point: Point): number | undefined;
   /** undefined: the process cannot be moved. */
-  placerOf?(process: ProcessId): Placer | undefined;
-  gripOf?(fault: number): FaultGrip | undefined;
+  placerOf(process: ProcessId): Placer | undefined;
+  gripOf(fault: number): FaultGrip | undefined;
 }
 
 /** The place of a process that is dragged by so many pixels. */
@@ -44,7 +44,7 @@ export interface StageActions {
   readonly onSelect: (target: Selection) => void;
   readonly onOpen: (target: Target, anchor: Anchor) => void;
   readonly onSeek?: ((at: number) => void) | undefined;
-  readonly onCutAcross: (groups: ProcessId[][]) => void;
+  onCutAcross?: (groups: ProcessId[][]) => void;
   readonly onMoveFault?: ((index: number, at: TrueTime) => void) | undefined;
 }
 
@@ -75,7 +75,7 @@ export function useStagePointer(
     actions.onOpen(target, anchor);
   };
   const seek = (point: Point) => {
-    const at = surface.timeAt?.(point);
+    const at = surface.timeAt(point);
     if (at !== undefined) actions.onSeek?.(at);
   };
   const clear = () => {
@@ -97,7 +97,7 @@ export function useStagePointer(
       if (grip !== undefined) return setMoved(draggedTo(grip, spotOf(event)));
       if (target?.kind === 'fault' || (target?.kind === 'process' && isOn(start, target.process, surface))) return;
       const point = spotOf(event);
-      if (surface.timeAt?.(start) !== undefined) return seek({ ...start, x: point.x });
+      if (surface.timeAt(start) !== undefined) return seek({ ...start, x: point.x });
       setStroke((points = [start]) =>
         distance(points[points.length - 1] as Point, point) < SPACING ? points : [...points, point],
       );
@@ -132,9 +132,9 @@ export function useStagePointer(
 function pressOn(surface: Surface, event: PointerEvent, svg: SVGSVGElement | null, actions: StageActions): Press {
   const start = pointIn(svg, event);
   const target = surface.pick(start, performance.now());
-  const grip = target?.kind === 'fault' && actions.onMoveFault ? surface.gripOf?.(target.fault) : undefined;
+  const grip = target?.kind === 'fault' && actions.onMoveFault ? surface.gripOf(target.fault) : undefined;
   const placer =
-    target?.kind === 'process' && isOn(start, target.process, surface) ? surface.placerOf?.(target.process) : undefined;
+    target?.kind === 'process' && isOn(start, target.process, surface) ? surface.placerOf(target.process) : undefined;
   return { target, grip, placer, start, anchor: anchorOf(target, event, surface, svg) };
 }
 
@@ -151,7 +151,7 @@ function draggedTo(grip: FaultGrip, { x }: Point): FaultDrag | undefined {
 
 function cutAlong(stroke: readonly Point[], surface: Surface, actions: StageActions): void {
   const { groups } = cutAcross(stroke, surface);
-  if (groups.length > 1) actions.onCutAcross(groups);
+  if (groups.length > 1) actions.onCutAcross?.(groups);
 }
 
 /** The popover's anchor: a process's box, or the pointer position for links and messages. */

@@ -17,9 +17,9 @@ import type { Selection } from '../../story/view/selection.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../story/view/view.ts';
 import type { Narrator } from '../inspector/event-sentence.ts';
+import type { Intents } from '../intents.ts';
 import type { Playhead as Motion } from '../ui/motion.ts';
 import type { FoldedRun, Folding, StoryExcerpt } from './use-excerpt.ts';
-import type { UsedIntents } from './use-intents.ts';
 
 /** The axis that one timeline of a pair lays out for the other, so that a time is at the same x in both. */
 export interface SharedAxis {
@@ -32,7 +32,7 @@ export interface SharedAxis {
   readonly other: StoryExcerpt | undefined;
 }
 
-export interface TimelineProps extends UsedIntents {
+export interface TimelineProps extends Partial<Intents> {
   readonly trace: Trace;
   readonly protocol: Narrator &
     Pick<ProtocolDefinition, 'situations' | 'prompts' | 'stepLabels' | 'accidents' | 'cut' | 'periods' | 'band'>;

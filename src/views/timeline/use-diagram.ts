@@ -1,6 +1,6 @@
 /** The state that the timeline's layers share. */
 
-import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
+import { useLayoutEffect, useMemo, useRef } from 'react';
 import { followScan } from '../../core/model/trace/scan.ts';
 import { ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
 import { shownClock } from '../../draw/timeline/causality/stamps.ts';
@@ -13,8 +13,10 @@ import { namedRun } from '../../story/names.ts';
 import { promptTitles } from '../../story/prompt-titles.ts';
 import { changeView } from '../../story/view/spacing.ts';
 import { pan } from '../../story/view/time-span.ts';
+import type { Intents } from '../intents.ts';
 import { useGrown } from '../ui/use-grown.ts';
 import { useSize } from '../ui/use-size.ts';
+import { useStable } from '../ui/use-stable.ts';
 import { useLineIntents } from './fault-track/use-line-intents.ts';
 import { useGestures } from './gestures/gestures.ts';
 import { useDrawing } from './gestures/use-drawing.ts';
@@ -22,7 +24,6 @@ import { useStampAt } from './gestures/use-stamp-at.ts';
 import { useTargets } from './gestures/use-targets.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import { useGeometry, usePressed } from './use-geometry.ts';
-import { useIntents } from './use-intents.ts';
 import { useSlide } from './use-slide.ts';
 import { veiledAfter } from './veil.tsx';
 
@@ -58,19 +59,15 @@ export function useDiagram(props: TimelineProps) {
   const pairs = props.comparesOnPress === true && clock !== undefined;
   const targets = useTargets({ ...laidOut, pairs, until, stampAt, body, segments, intents });
   const { onWindow } = intents;
-  const view = useRef(window);
-  view.current = window;
-  const onPan = useCallback(
-    (share: number) =>
-      onWindow(changeView(spacing, view.current, duration, (span, length) => pan(span, share, length))),
-    [onWindow, spacing, duration],
+  const { onPan, passOn } = useStable({
+    onPan: (share: number) =>
+      onWindow(changeView(spacing, window, duration, (span, length) => pan(span, share, length))),
+    passOn: targets.tapIfHit,
+  });
+  const editing = useMemo(
+    () => (props.editsFaults ? { duration: scenario.duration, intents: lineIntents, onPan, passOn } : undefined),
+    [props.editsFaults, scenario.duration, lineIntents, onPan, passOn],
   );
-  const tapIfHit = useRef(targets.tapIfHit);
-  tapIfHit.current = targets.tapIfHit;
-  const editing = useMemo(() => {
-    const passOn = (event: PointerEvent) => tapIfHit.current(event);
-    return props.editsFaults ? { duration: scenario.duration, intents: lineIntents, onPan, passOn } : undefined;
-  }, [props.editsFaults, scenario.duration, lineIntents, onPan]);
   const { onAxis } = props;
   useLayoutEffect(() => {
     onAxis?.(axis);
@@ -104,6 +101,22 @@ function litIn({
 }: TimelineProps): TimelineProps['spotlight'] {
   return selection?.kind === 'event' || steppedTo !== spotlight?.moment.event ? undefined : spotlight;
 }
+
+/** A read-only timeline leaves some of them out. */
+function useIntents(given: Partial<Intents>): Intents {
+  return useStable<Intents>({
+    onSelect: given.onSelect ?? ignore,
+    onOpen: given.onOpen ?? ignore,
+    onHover: given.onHover ?? ignore,
+    onSeek: given.onSeek ?? ignore,
+    onWindow: given.onWindow ?? ignore,
+    onChangeFault: given.onChangeFault ?? ignore,
+    onRemoveFault: given.onRemoveFault ?? ignore,
+    onMoveGst: given.onMoveGst ?? ignore,
+  });
+}
+
+function ignore(): void {}
 
 function useTicks(
   { logicalClock }: TimelineProps['protocol'],

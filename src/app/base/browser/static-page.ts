@@ -1,6 +1,4 @@
-/** A static page is painted before the lab's scripts take the main thread. */
-import { onFrame } from '../../../scheduling/frame-loop.ts';
-
+import { afterPaint } from '../../../scheduling/frame-loop.ts';
 export function shownStaticPage(): HTMLElement | null {
   return document.documentElement.hasAttribute('data-skips-page') ? null : document.getElementById('static-page');
 }
@@ -23,10 +21,5 @@ export function keepEarlyPress(): void {
 export async function staticPagePainted(): Promise<void> {
   // A hidden tab gets no frames.
   if (shownStaticPage() === null || document.hidden) return;
-  await new Promise((resolve) => {
-    const stop = onFrame(() => {
-      stop();
-      setTimeout(resolve);
-    });
-  });
+  await new Promise<void>((resolve) => afterPaint(resolve));
 }

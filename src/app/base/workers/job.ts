@@ -1,6 +1,7 @@
 /** Long work that the user starts and may stop, such as a search, as a store for the page. */
 
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { useEffect, useState } from 'react';
+import { create, type StoreApi, type UseBoundStore, useStore } from 'zustand';
 import { workerDidNotStart } from '#strings/job.ts';
 import { WorkerError } from '../../../scheduling/worker.ts';
 
@@ -52,4 +53,11 @@ export function createJob<Data extends object>(initial: Data): Job<Data> {
 export function failureText(error: unknown): string {
   if (error instanceof WorkerError) return workerDidNotStart;
   return error instanceof Error ? error.message : String(error);
+}
+
+/** A job that belongs to a component, and stops with it. */
+export function useJob<Data extends object>(initial: Data): readonly [JobState<Data>, Job<Data>] {
+  const [job] = useState(() => createJob(initial));
+  useEffect(() => job.stop, [job]);
+  return [useStore(job), job];
 }

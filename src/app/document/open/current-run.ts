@@ -23,9 +23,9 @@ export function setCurrentRunId(id: string | undefined): void {
   if (id !== undefined) writeAddress();
 }
 
-export function currentLink(view: LinkView = {}): string {
+export function currentLink(): string {
   const { simulation, cursor } = session.getState();
-  return encodeLink(simulation.scenario, simulation.protocol, { at: Math.round(cursor), ...view });
+  return encodeLink(simulation.scenario, simulation.protocol, { at: Math.round(cursor) });
 }
 
 /** The link with a checksum, for sending to others. */

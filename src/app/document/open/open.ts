@@ -90,6 +90,16 @@ export function showsRun({ page, pageRun }: Open): boolean {
   return page.kind === 'workbench' || (pageRun !== undefined && pageRun.recorded === undefined);
 }
 
+/** The task of the lesson's step. */
+export function taskIn({ lesson: open }: Open) {
+  return open?.lesson.steps[open.step]?.task;
+}
+
+/** A lesson tells the run in its own words, and asks about the picture at the playhead. */
+export function useIsStory(): boolean {
+  return useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
+}
+
 /** Like `session.subscribe`, but silent about the runs of other pages. */
 export function subscribeToWorkbench(listener: (now: Session, before: Session) => void): () => void {
   return session.subscribe((now, before) => getOpen().setAside !== undefined || listener(now, before));

@@ -1,4 +1,5 @@
 /** Keeps the result of a try, a famous failure or a press behind the veil until it has happened. */
+import { memoize } from '../../../core/base/memoize.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
@@ -17,7 +18,7 @@ import { type Pane, type Ui, useUi } from './ui.ts';
 let stopWatching = () => {};
 
 /** A run has a press while it has at least so many steps of Undo. 0: it was opened with one. */
-const firstPresses = new WeakMap<Lineage, number>();
+const firstPress = memoize((_: Lineage) => ({ steps: Infinity }));
 
 /** An edit, a drag, a comparison or another run lifts the veil too. Going back in time does not bring it back. */
 function hideUntil(isDue: (now: Session) => boolean, isLiftedByTools = true): void {
@@ -45,14 +46,15 @@ export function hideResult(decidedAt?: TrueTime): void {
 export function hidePressedResult(): void {
   const state = session.getState();
   if (!mayHide(state)) return;
-  firstPresses.set(state.lineage, Math.min(state.past.length, firstPresses.get(state.lineage) ?? Infinity));
+  const first = firstPress(state.lineage);
+  first.steps = Math.min(state.past.length, first.steps);
   hideUntil((now) => now.cursor > state.cursor && hasPassedLastMoment(now));
 }
 
 /** For a run that is opened with presses. `trustsLines`: lines that no gallery run has count as presses too. */
 export function hideOpenedResult({ hidesResult }: LinkView, trustsLines: boolean): void {
   const state = session.getState();
-  if (hidesResult) firstPresses.set(state.lineage, 0);
+  if (hidesResult) firstPress(state.lineage).steps = 0;
   const { ownFaults, ownRequests } = originOf(plannedRun(state));
   const hasPress = hidesResult || (trustsLines && ownFaults.length + ownRequests.length > 0);
   if (hasPress && mayHide(state) && !hasPassedLastMoment(state)) hideUntil(hasPassedLastMoment);
@@ -61,7 +63,7 @@ export function hideOpenedResult({ hidesResult }: LinkView, trustsLines: boolean
 /** A scenario does not say which of its lines were pressed, so a link says that some were. */
 export function pressPairs(): LinkView {
   const state = session.getState();
-  const hasPress = state.past.length >= (firstPresses.get(state.lineage) ?? Infinity);
+  const hasPress = state.past.length >= firstPress(state.lineage).steps;
   return hasPress && !isFigureOfGalleryRun(useUi.getState().shownPane) ? { hidesResult: true } : {};
 }
 

@@ -93,12 +93,7 @@ function Scene({ side, simulation, cursor, ...props }: ReturnType<typeof useSide
     <>
       <p className={styles.sentence}>{plainText(sentenceParts(simulation, world, moment, figure))}</p>
       <div className={styles.stage}>
-        <RunScene
-          {...props}
-          {...{ name, simulation, world, figure, outcome, reducedMotion }}
-          onOpen={noop}
-          onCutAcross={noop}
-        />
+        <RunScene {...props} {...{ name, simulation, world, figure, outcome, reducedMotion }} onOpen={noop} />
       </div>
     </>
   );

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/courses.ts';
 import { bigIdeas } from '#strings/gallery.ts';
+import { keptIn } from '../../../core/base/memoize.ts';
 import { textOfLink } from '../../../core/scenario/link/read-link.ts';
 import { unpackCode } from '../../../core/scenario/link/unpacking.ts';
 import { currentId } from '../../../core/scenario/old-names.ts';
@@ -28,9 +29,9 @@ const ownDetails = new Map<string, ItemDetails | undefined>();
 /** Returns undefined if the item is damaged or unknown to this version. */
 export function detailsOf(item: Item): ItemDetails | undefined {
   if (!isOwn(item)) return builtInDetails(current(item));
-  const key = `${item.kind} ${item.name}`;
-  if (!ownDetails.has(key)) ownDetails.set(key, item.kind === 'lesson' ? ownLesson(item.name) : ownRun(item.name));
-  return ownDetails.get(key);
+  return keptIn(ownDetails, `${item.kind} ${item.name}`, () =>
+    (item.kind === 'lesson' ? ownLesson : ownRun)(item.name),
+  );
 }
 
 export function titleOfItem(item: Item): string {

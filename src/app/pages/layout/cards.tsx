@@ -8,10 +8,9 @@ import styles from './cards.module.css';
 
 export function Cards({ title, children }: { readonly title: string; readonly children: readonly ReactNode[] }) {
   return children.length === 0 ? null : (
-    <section className={styles.part}>
-      <h2>{title}</h2>
+    <Part title={title}>
       <div className={styles.cards}>{children}</div>
-    </section>
+    </Part>
   );
 }
 
@@ -49,5 +48,24 @@ export function Card({ of, kind, title, text, picture, opens, isTranslated = fal
     <button type="button" className={className} onClick={opens}>
       {words}
     </button>
+  );
+}
+
+interface PartProps {
+  readonly title: string;
+  /** Its text may be untranslated. */
+  readonly of?: Subject;
+  readonly children: ReactNode;
+}
+
+/** A part of a page under a heading. */
+export function Part({ title, of, children }: PartProps) {
+  return (
+    <section className={styles.part}>
+      <h2>
+        {title} {of && <EnglishOnly of={of} />}
+      </h2>
+      {children}
+    </section>
   );
 }

@@ -55,13 +55,8 @@ export function LogTimeline() {
       theme={theme}
       overLanes={(body, rows) => <LanesOutOfView body={body} rows={rows.ordered} />}
       onSelect={logStore.select}
-      onOpen={noop}
       onHover={logStore.hover}
-      onSeek={noop}
       onWindow={logStore.setWindow}
-      onChangeFault={noop}
-      onRemoveFault={noop}
-      onMoveGst={noop}
     />
   );
 }
@@ -101,5 +96,3 @@ export function LogEvents() {
     </>
   );
 }
-
-function noop(): void {}

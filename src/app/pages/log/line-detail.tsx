@@ -73,7 +73,7 @@ function Word({
   readonly token: EntryToken;
   readonly onChoose: (meaning: Meaning | undefined) => void;
 }) {
-  const isReading = useHinting(({ reading }) => reading !== undefined);
+  const isReading = useHinting(({ status }) => status === 'running');
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger className={styles.word} data-meaning={meaning}>
@@ -106,7 +106,7 @@ function Word({
 }
 
 function Hints({ log }: { readonly log: PlainLog }) {
-  const { earlier, status } = useHinting();
+  const { earlier, note } = useHinting();
   return (
     <div className={classes(controls.row, styles.hints)}>
       <Checkbox
@@ -119,7 +119,7 @@ function Hints({ log }: { readonly log: PlainLog }) {
       {earlier.length > 0 && <Button onClick={undoHint}>{strings.undoHint}</Button>}
       {hasHints(log.hints) && <Button onClick={() => changeHints(log, NO_HINTS)}>{strings.forgetHints}</Button>}
       <p role="status" className={controls.hint}>
-        {status}
+        {note}
       </p>
     </div>
   );

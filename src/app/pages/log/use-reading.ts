@@ -1,7 +1,6 @@
-/** The import dialog's reading of a log, which ends on the log's page or with a problem. */
-import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/import.ts';
 import type { AnyLog, LogReading } from '../../../interop/logs/read-any-log.ts';
+import { useJob } from '../../base/workers/job.ts';
 import { navigate } from '../../document/open/navigate.ts';
 import { currentPage } from '../../document/open/open.ts';
 import { session } from '../../document/session/session.ts';
@@ -11,34 +10,26 @@ import { resetHinting } from './hinting.ts';
 import { importLog, problemsText } from './import-log.ts';
 import { rememberedHints } from './remembered-hints.ts';
 
+interface Reading {
+  /** From 0 to 1. */
+  readonly share: number;
+  readonly problem?: { readonly text: string; readonly hasClocks: boolean };
+}
+
 export function useReading() {
-  const [problem, setProblem] = useState<{ readonly text: string; readonly hasClocks: boolean }>();
-  const [progress, setProgress] = useState<number>();
-  const reading = useRef<AbortController>(undefined);
-  useEffect(() => () => reading.current?.abort(), []);
-  const cancel = () => {
-    reading.current?.abort();
-    setProgress(undefined);
-    setProblem(undefined);
-  };
-  const read = async (chosen: readonly File[], asked: LogReading) => {
-    cancel();
-    setProgress(0);
-    reading.current = new AbortController();
-    // A folder may be all that tells two processes' files apart.
-    const files = chosen.map((file) => (file.webkitRelativePath ? new File([file], file.webkitRelativePath) : file));
-    const answer = await importLog(
-      { ...asked, files, remembered: rememberedHints() },
-      reading.current.signal,
-      setProgress,
-    );
-    if (answer === undefined) return;
-    const { log, hasClocks = false, copies = [] } = answer;
-    setProgress(undefined);
-    if (log.ok) showLog(log.value, nameOf(chosen), copies);
-    else setProblem({ text: problemsText(log.error), hasClocks });
-  };
-  return { problem, progress, read, cancel };
+  const [{ status, share, problem }, job] = useJob<Reading>({ share: 0 });
+  const read = (chosen: readonly File[], asked: LogReading) =>
+    job.start(async (signal, report) => {
+      // A folder may be all that tells two processes' files apart.
+      const files = chosen.map((file) => (file.webkitRelativePath ? new File([file], file.webkitRelativePath) : file));
+      const request = { ...asked, files, remembered: rememberedHints() };
+      const answer = await importLog(request, signal, (share) => report({ share }));
+      if (answer === undefined) return;
+      const { log, hasClocks = false, copies = [] } = answer;
+      if (log.ok) showLog(log.value, nameOf(chosen), copies);
+      else report({ problem: { text: problemsText(log.error), hasClocks } });
+    });
+  return { problem, progress: status === 'running' ? share : undefined, read, cancel: job.reset };
 }
 
 function showLog(log: AnyLog, name: string, files: readonly File[]): void {

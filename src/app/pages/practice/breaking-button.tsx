@@ -1,6 +1,5 @@
 /** Searches for a run that a mistake breaks, and opens the first that it finds. */
 
-import { useEffect, useState } from 'react';
 import { runTitle } from '#strings/breaking-run.ts';
 import * as strings from '#strings/practice-page.ts';
 import { FIRST_SECONDS, type Standing } from '../../../analysis/explore/breaking/search.ts';
@@ -10,16 +9,14 @@ import { printText } from '../../../core/scenario/text/print.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import type { Mistake, Question } from '../../../teach/practice/question.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { createJob } from '../../base/workers/job.ts';
+import { useJob } from '../../base/workers/job.ts';
 import { searchInWorkers } from '../../tools/search-jobs/breaking-workers.ts';
 import { foundRun } from '../../tools/search-jobs/found-run.ts';
 
 export function BreakingButton({ question, mistake }: { readonly question: Question; readonly mistake: Mistake }) {
-  const [useSearch] = useState(() => createJob({ note: '' }));
-  const { status, note, error } = useSearch();
-  useEffect(() => useSearch.stop, [useSearch]);
+  const [{ status, note, error }, job] = useJob({ note: '' });
   const search = () =>
-    useSearch.start(async (signal, report) => {
+    job.start(async (signal, report) => {
       const address = await breakingAddress(question, mistake, signal);
       if (address === undefined) report({ note: strings.noBreakingRun });
       else if (!signal.aborted) location.assign(address);

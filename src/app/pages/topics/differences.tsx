@@ -1,22 +1,20 @@
 /** Lists how a topic's model differs from the real system whose name it has. */
+
 import * as strings from '#strings/gallery.ts';
 import type { TopicContents } from '../../../teach/contents.ts';
-import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
-import layout from '../layout/cards.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { Part } from '../layout/cards.tsx';
 import styles from './topic-page.module.css';
 
 export function Differences({ topic: { id, differs } }: { readonly topic: TopicContents }) {
   if (differs.length === 0) return null;
   return (
-    <section className={layout.part}>
-      <h2>
-        {strings.howTheModelDiffers} <EnglishOnly of={`topic:${id}`} />
-      </h2>
+    <Part title={strings.howTheModelDiffers} of={`topic:${id}`}>
       <ul className={styles.differences} lang={langOf(`topic:${id}`)}>
         {differs.map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
-    </section>
+    </Part>
   );
 }

@@ -16,8 +16,7 @@ import { present as startPresenting } from '../../document/open/presenting.ts';
 import { ideaLessonAddress, noteLink, topicAddress } from '../../document/open/trail.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
 import { PAGE_ACTIONS } from '../../tools/site-search/page-actions.ts';
-import layout from '../layout/cards.module.css';
-import { Card, Cards } from '../layout/cards.tsx';
+import { Card, Cards, Part } from '../layout/cards.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './idea-page.module.css';
 import { IdeaRuns } from './idea-runs.tsx';
@@ -44,10 +43,9 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       <IdeaRuns idea={idea} />
       <div className={styles.sections} lang="en">
         {idea.sections.map(({ heading, text }) => (
-          <section key={heading} className={layout.part}>
-            <h2>{heading}</h2>
+          <Part key={heading} title={heading}>
             <RichText text={text} />
-          </section>
+          </Part>
         ))}
       </div>
       <Lessons lessons={contents.lessons.filter(({ name }) => idea.lessons.includes(name))} progress={progress} />
@@ -58,12 +56,11 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       </Cards>
       <IdeaCards ideas={named(contents.ideas, idea.topics)} />
       <Cards title={strings.goFurther}>{named(contents.failures, idea.failures).map(failureCard)}</Cards>
-      <section className={layout.part}>
-        <h2>{strings.read}</h2>
+      <Part title={strings.read}>
         <div lang="en">
           <RichText text={idea.read.map((source) => `- ${source}`).join('\n')} />
         </div>
-      </section>
+      </Part>
     </PageFrame>
   );
 }

@@ -3,21 +3,18 @@
 import * as strings from '#strings/gallery.ts';
 import type { TopicContents } from '../../../teach/contents.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
+import { langOf } from '../../../views/ui/english-only.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { openText } from '../../document/navigation/open-text.ts';
 import { session } from '../../document/session/session.ts';
 import { showView } from '../../document/session/ui.ts';
-import layout from '../layout/cards.module.css';
+import { Part } from '../layout/cards.tsx';
 import styles from './topic-page.module.css';
 
 export function OwnExample({ topic: { id, example } }: { readonly topic: TopicContents }) {
   if (example === undefined) return null;
   return (
-    <section className={layout.part}>
-      <h2>
-        {strings.enterYourOwnExample} <EnglishOnly of={`topic:${id}`} />
-      </h2>
+    <Part title={strings.enterYourOwnExample} of={`topic:${id}`}>
       <div className={styles.example}>
         <p lang={langOf(`topic:${id}`)}>
           {example.text.split('`').map((part, index) =>
@@ -31,7 +28,7 @@ export function OwnExample({ topic: { id, example } }: { readonly topic: TopicCo
         </pre>
         <Button onClick={() => edit(example.scenario)}>{strings.editThisExample}</Button>
       </div>
-    </section>
+    </Part>
   );
 }
 

@@ -22,19 +22,18 @@ import { navigate } from '../../document/open/navigate.ts';
 import { playOn } from '../../document/session/playing.ts';
 import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
-import layout from '../layout/cards.module.css';
+import { Part } from '../layout/cards.tsx';
 import styles from './topic-page.module.css';
 
 export function TopicMaps({ maps }: { readonly maps: readonly TopicMap[] }) {
   return (
-    <section className={layout.part}>
-      <h2>{strings.whereDoesItBreak}</h2>
+    <Part title={strings.whereDoesItBreak}>
       <div className={styles.maps}>
         {maps.map((map) => (
           <MapCard key={`${map.protocol}/${map.path} ${map.fault}`} {...map} />
         ))}
       </div>
-    </section>
+    </Part>
   );
 }
 

@@ -11,7 +11,7 @@ import {
   type RunContents,
   type TopicContents,
 } from '../../../teach/contents.ts';
-import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
+import { langOf } from '../../../views/ui/english-only.tsx';
 import type { BuiltInScenario } from '../../document/catalog/built-in-scenario.ts';
 import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
 import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
@@ -21,7 +21,7 @@ import { topicAddress } from '../../document/open/trail.ts';
 import { session } from '../../document/session/session.ts';
 import { addressOf } from '../../tools/lessons/lesson-address.ts';
 import layout from '../layout/cards.module.css';
-import { Card, Cards } from '../layout/cards.tsx';
+import { Card, Cards, Part } from '../layout/cards.tsx';
 import { type AllProgress, LEVEL_TITLES, lessonFacts } from '../layout/lesson-facts.ts';
 import { PuzzleCard } from '../layout/puzzle-card.tsx';
 import { GalleryPicture } from './gallery-picture.tsx';
@@ -127,10 +127,7 @@ export function AllRuns({ id, runs }: { readonly id: string; readonly runs: read
   const listed = runs.filter(({ repeats }) => repeats === undefined);
   const parts = [...new Set(listed.map(({ section }) => section))];
   return (
-    <section className={layout.part}>
-      <h2>
-        {strings.allRuns} <EnglishOnly of={`protocol:${id}`} />
-      </h2>
+    <Part title={strings.allRuns} of={`protocol:${id}`}>
       <div className={layout.cards} lang={langOf(`protocol:${id}`)}>
         {parts.map((part) => {
           const group = listed.filter(({ section }) => section === part);
@@ -150,6 +147,6 @@ export function AllRuns({ id, runs }: { readonly id: string; readonly runs: read
           );
         })}
       </div>
-    </section>
+    </Part>
   );
 }

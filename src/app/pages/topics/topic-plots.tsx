@@ -16,7 +16,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { subjectOf } from '../../document/catalog/read-subject.ts';
-import layout from '../layout/cards.module.css';
+import { Part } from '../layout/cards.tsx';
 import styles from './topic-page.module.css';
 
 const TopicPlot = lazy(async () => (await import('./topic-plot.tsx')).TopicPlot);
@@ -26,14 +26,13 @@ export function TopicPlots({ id }: { readonly id: string }) {
     .filter(({ topics }) => topics.includes(id))
     .sort((a, b) => a.topics.indexOf(id) - b.topics.indexOf(id));
   return plots.length === 0 ? null : (
-    <section className={layout.part}>
-      <h2>{strings.howOftenHowMuch}</h2>
+    <Part title={strings.howOftenHowMuch}>
       <div className={styles.maps}>
         {plots.map((plot) => (
           <PlotCard key={plot.id} {...plot} />
         ))}
       </div>
-    </section>
+    </Part>
   );
 }
 

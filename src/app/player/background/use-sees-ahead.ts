@@ -1,21 +1,17 @@
 import type { Session } from '../../../store/session.ts';
-import { getOpen, useOpen } from '../../document/open/open.ts';
+import { getOpen, taskIn, useOpen } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { currentVeil, forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 
 /** Whether the user may ask what an edit would do. That would answer a question, a lesson's task or a puzzle. */
 export function useMayLookAhead(): boolean {
-  const isTask = useOpen(isInTask);
+  const isTask = useOpen(taskIn) !== undefined;
   const isComputed = useSession(isFreelyComputed);
   return !forbidsLookingAhead(useVeil()) && isComputed && !isTask;
 }
 
 export function mayLookAhead(): boolean {
-  return !forbidsLookingAhead(currentVeil()) && isFreelyComputed(session.getState()) && !isInTask(getOpen());
-}
-
-function isInTask({ lesson: open }: ReturnType<typeof getOpen>): boolean {
-  return open?.lesson.steps[open.step]?.task !== undefined;
+  return !forbidsLookingAhead(currentVeil()) && isFreelyComputed(session.getState()) && !taskIn(getOpen());
 }
 
 /** It is neither recorded nor played by hand. */

@@ -7,7 +7,7 @@ import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/last-edit.ts';
 import { isSolved } from '../../../teach/lesson/truth.ts';
-import { getOpen } from '../../document/open/open.ts';
+import { getOpen, taskIn } from '../../document/open/open.ts';
 import { allowsMotion, playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -16,7 +16,8 @@ import { canWait } from '../controls/waiting.ts';
 
 export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   const { simulation, cursor, playing } = session.getState();
-  if (!isSameScenario(simulation.scenario, after) || isAsked()) return;
+  // While a question is open, playing on would give the answer away.
+  if (!isSameScenario(simulation.scenario, after) || useUi.getState().asking !== undefined) return;
   let span = editSpan(before, simulation);
   // A lesson stops the run itself, and its learner waits for the result.
   const staysPaused = !playing && cursor > 0 && cursor < before.duration && getOpen().lesson === undefined;
@@ -43,7 +44,7 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
       span = editSpan(before, now.simulation);
       play();
     }
-    const making = makeRoom(session, before, isInTask());
+    const making = makeRoom(session, before, taskIn(getOpen()) !== undefined);
     while (isSameScenario(session.getState().simulation.scenario, after)) {
       if (!making.next().done) yield;
       else return isAtEnd && session.getState().cursor === cursor ? play() : undefined;
@@ -52,20 +53,10 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   whenWhole(() => void schedule(settle(), { priority: 'high' }));
 }
 
-/** Playing on would give the answer away. */
-function isAsked(): boolean {
-  return useUi.getState().asking !== undefined;
-}
-
-function isInTask(): boolean {
-  const open = getOpen().lesson;
-  return open?.lesson.steps[open.step]?.task !== undefined;
-}
-
 /** The lesson then shows the deciding moment. */
 function solvesTask(): boolean {
   const open = getOpen().lesson;
-  const task = open?.lesson.steps[open.step]?.task;
+  const task = taskIn(getOpen());
   const { simulation } = session.getState();
   if (open === undefined || task === undefined) return false;
   return simulation.status === 'finished' && isSolved(task, simulation, open.scenario);

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 import * as strings from '#strings/workbench.ts';
+import { keptIn } from '../../../core/base/memoize.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { drawingIdOf, type FigureTitle, isScene } from '../../../story/figure-titles.ts';
 import type { FigureProps } from '../../../views/figure.ts';
@@ -30,12 +31,8 @@ export function Drawing({ protocol, figure }: DrawingProps) {
 const components = new Map<string, ComponentType<FigureProps>>();
 
 function componentOf(protocol: string, id: string): ComponentType<FigureProps> {
-  const key = `${protocol}/${id}`;
-  const known =
-    components.get(key) ??
-    lazy(() => import('./load-figure.tsx').then(({ loadFigure }) => loadFigure(protocol, id)), Waiting);
-  components.set(key, known);
-  return known;
+  const load = () => import('./load-figure.tsx').then(({ loadFigure }) => loadFigure(protocol, id));
+  return keptIn(components, `${protocol}/${id}`, () => lazy(load, Waiting));
 }
 
 function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: string }) {

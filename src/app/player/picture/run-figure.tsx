@@ -48,7 +48,7 @@ export async function figureOf(
 }
 
 function Scene(props: RunFigureProps & { readonly figure: string }) {
-  return <RunScene {...props} reducedMotion={props.playhead === undefined} hasKey={false} onCutAcross={ignore} />;
+  return <RunScene {...props} reducedMotion={props.playhead === undefined} hasKey={false} />;
 }
 
 function Sequence({ simulation, world }: RunFigureProps) {

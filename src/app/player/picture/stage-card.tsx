@@ -8,6 +8,7 @@ import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { useIsClosing } from '../../document/open/closing.ts';
+import { useIsStory } from '../../document/open/open.ts';
 import { useHasHold } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
@@ -19,7 +20,7 @@ import { revealAside } from './reveal-aside.ts';
 import { RunScene } from './run-scene.tsx';
 import { useAtPlayhead } from './use-at-playhead.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
-import { useIsStory, useLiveMoment } from './use-moment.ts';
+import { useLiveMoment } from './use-moment.ts';
 
 const ClosingCard = extra(async () => (await import('./closing-card.tsx')).ClosingCard);
 

@@ -30,16 +30,12 @@ export function StillTimeline({ simulation, cursor, ...props }: StillTimelinePro
   return (
     <Timeline
       {...{ trace, protocol, scenario, reached, verdicts, matches, hover, onHover, selection, onSelect, say, theme }}
-      {...{ window: undefined, onSeek: noop, onWindow: noop }}
+      window={undefined}
       {...props}
       frozen
       preparedFaults={scenario.faults}
       firstRoles={firstRolesOf(simulation)}
       cursor={Math.min(cursor, scenario.duration)}
-      onOpen={noop}
-      onChangeFault={noop}
-      onRemoveFault={noop}
-      onMoveGst={noop}
     />
   );
 }
@@ -50,5 +46,3 @@ export function useFolded(run: Simulation, at: TrueTime): Folding {
   const chapter = last?.inputs[0] === run ? last.value : undefined;
   return useMemo(() => ({ run, chapter, isHeld: false, glides: false }), [run, chapter]);
 }
-
-function noop(): void {}

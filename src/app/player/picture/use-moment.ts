@@ -15,7 +15,6 @@ import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
 import { isQuiet, newsAt, statusAt } from '../../../story/moments/status.ts';
 import type { Outcome } from '../../../story/outcome/outcome.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
-import { useOpen } from '../../document/open/open.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 
@@ -83,9 +82,4 @@ export function useShownMoment(simulation: Simulation, at: TrueTime) {
   const { last } = useTask(inputs, momentShownAt);
   const [run, time, ending] = last?.inputs ?? [];
   return { moment: last?.value, run, isCurrent: run === simulation && time === at && ending === outcome };
-}
-
-/** A lesson tells the run in its own words, and asks about the picture at the playhead. */
-export function useIsStory(): boolean {
-  return useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
 }

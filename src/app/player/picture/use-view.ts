@@ -4,11 +4,11 @@ import { useMemo } from 'react';
 import { isOverTime } from '../../../draw/scene/over-time.ts';
 import { DIAGRAM_FIGURE, type FigureTitle, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { type MapFault, mapFaultOf, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
+import { useIsStory } from '../../document/open/open.ts';
 import { session, useHasHold, useSession } from '../../document/session/session.ts';
 import { type Pane, useUi } from '../../document/session/ui.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { useBackToPlot } from './opened-dot.ts';
-import { useIsStory } from './use-moment.ts';
 import { useWatched } from './watching.ts';
 
 export interface FixedView {
@@ -26,7 +26,6 @@ export interface View {
   readonly map: MapFault | undefined;
   /** The same, even while the run that was pressed on it hides it. */
   readonly chosenMap: MapFault | undefined;
-  readonly offersMap: boolean;
   /** The plot is shown instead of `figure`. */
   readonly hasPlot: boolean;
   /** `figure` is the plain diagram, which has a switch of its own and is not among `figures`. */
@@ -68,7 +67,6 @@ export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): 
     pane: (map || hasPlot || hasDiagram) && fixed === undefined ? 'stage' : pane,
     map: hidesMap ? undefined : map,
     chosenMap: map,
-    offersMap,
     usual,
     figure: standIn ?? (named && drawingOf(named)),
     figures: offered,

@@ -1,8 +1,10 @@
 /** A run's plot, which workers fill in. */
 
-import { create } from 'zustand';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/plot.ts';
 import { clamp } from '../../../core/base/geometry.ts';
+import { memoize } from '../../../core/base/memoize.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { formatProblems } from '../../../core/scenario/problems.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
@@ -30,19 +32,17 @@ const PARALLEL = 4;
 /** The seeds that a row gets at a time: one at first, so that dots show soon, and then up to this many. */
 const MAX_BATCH = 16;
 
-/** The stopped plots. Each stop is a new object, so that its result is not taken for that of an earlier one. */
-const useStops = create<{ readonly stops: WeakMap<Simulation, object> }>(() => ({ stops: new WeakMap() }));
+/** Each stop is a new object, so that its result is not taken for that of an earlier one. */
+const stopOf = memoize((_: object) => createStore<{ readonly stop?: object }>(() => ({})));
+const NO_RUN = {};
 
 export function setStopped(run: Simulation, isStopped: boolean): void {
-  const { stops } = useStops.getState();
-  if (isStopped) stops.set(run, {});
-  else stops.delete(run);
-  useStops.setState({ stops });
+  stopOf(run).setState(isStopped ? { stop: {} } : {}, true);
 }
 
 /** `run` has ended. undefined until its plot is planned. */
 export function usePlot(run: Simulation | undefined): ShownPlot | undefined {
-  const stop = useStops(({ stops }) => run && stops.get(run));
+  const { stop } = useStore(stopOf(run ?? NO_RUN));
   return useDerived(run && plotOf(run, stop));
 }
 

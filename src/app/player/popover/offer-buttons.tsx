@@ -6,7 +6,7 @@ import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { isAllowedBy } from '../../../teach/lesson/task-parts.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
-import { useOpen } from '../../document/open/open.ts';
+import { taskIn, useOpen } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
@@ -98,7 +98,7 @@ export function Reasons({ offers }: { readonly offers: readonly Offer[] }) {
 
 /** Names the edits that a lesson's task does not count. They can still be tried. */
 export function useTaskWarning(offers: readonly Offer[]): string | undefined {
-  const task = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task);
+  const task = useOpen(taskIn);
   const scenario = useSession((state) => state.simulation.scenario);
   const possible = offers.filter(({ obstacle }) => obstacle === undefined);
   const uncounted = possible.filter(({ edit }) => task !== undefined && !isAllowedBy(task, edit(scenario), scenario));

@@ -5,7 +5,7 @@ import * as strings from '#strings/scenario.ts';
 import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import { toggleFlaw } from '../../../store/option-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { useOpen } from '../../document/open/open.ts';
+import { taskIn, useOpen } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useFindings } from '../../document/session/use-findings.ts';
 import styles from './rules.module.css';
@@ -15,7 +15,7 @@ export function FlawSwitches() {
   const flaws = useSession((state) => state.simulation.scenario.flaws);
   const { verdicts, status } = useFindings();
   // In a lesson's task, the run that exposes a flaw would be the solution.
-  const isTask = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task !== undefined);
+  const isTask = useOpen(taskIn) !== undefined;
   const hasLink = ({ exposedBy }: Flaw) => exposedBy !== '' && !isTask;
   const shows = ({ breaks }: Flaw) => verdicts.some(({ claim, holds }) => holds === false && breaks.includes(claim));
   return (

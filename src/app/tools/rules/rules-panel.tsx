@@ -13,7 +13,7 @@ import { lastDeparture } from '../../../core/sim/engine/departures.ts';
 import { keyDecision } from '../../../story/moments/decision-telling.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { useOpen } from '../../document/open/open.ts';
+import { useIsStory } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useMoment } from '../../player/picture/use-moment.ts';
@@ -29,7 +29,7 @@ export function RulesPanel() {
   const changes = changesIn(scenario, protocol);
   const lang = langOf(`protocol:${protocol.id}`);
   // The runs that the search and the flaws offer would take the place of the lesson's.
-  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
+  const isStory = useIsStory();
   const drafts = useRuleDrafts();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => reveal(panel.current, current), [current]);

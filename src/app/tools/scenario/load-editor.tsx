@@ -1,4 +1,5 @@
 /** Edits how long servers take, how many messages they hold, and whether times are random. */
+
 import * as strings from '#strings/scenario.ts';
 import { LOAD_DEFAULTS } from '../../../core/scenario/defaults.ts';
 import { MAX_QUEUE } from '../../../core/scenario/limits.ts';
@@ -8,8 +9,8 @@ import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import styles from './scenario-panel.module.css';
+import { ThousandthsField } from './thousandths-fields.tsx';
 
-const MS = 1000;
 const RANDOM = [
   ['serviceTimes', strings.randomService],
   ['arrivals', strings.randomArrivals],
@@ -21,14 +22,10 @@ export function LoadEditor() {
     <section>
       <h3 className={styles.heading}>{strings.queues}</h3>
       <div className={styles.options}>
-        <NumberField
+        <ThousandthsField
           label={strings.serviceTime}
-          value={model.service / MS}
-          min={0}
-          max={60_000}
-          unit="ms"
-          width={64}
-          onSettle={(ms) => session.edit(setModel({ service: ms * MS }), strings.serviceTime)}
+          value={model.service}
+          onSettle={(service) => session.edit(setModel({ service }), strings.serviceTime)}
         />
         <NumberField
           label={strings.queueSize}

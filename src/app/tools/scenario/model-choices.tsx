@@ -3,7 +3,6 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import { type Edit, setModel } from '../../../store/edits.ts';
 import { setTransport, withoutGst } from '../../../store/setting-edits.ts';
@@ -17,104 +16,78 @@ import { useUi } from '../../document/session/ui.ts';
 import styles from './model-menu.module.css';
 import { MODEL_WORDS, type Part } from './model-words.ts';
 
-interface Choice {
-  /** One sentence on the effect of the choice. */
-  readonly hint: string;
-  readonly edit: Edit;
-}
-
-const LINKS: Readonly<Record<Scenario['network']['transport'], Choice>> = {
-  datagram: {
-    hint: strings.messagesMayBeLostDoubled,
-    edit: setTransport('datagram'),
-  },
-  reliable: {
-    hint: strings.eachMessageArrivesExactlyOnce,
-    edit: setTransport('reliable'),
-  },
-  authenticated: {
-    hint: strings.reliableAndForgedMessagesAre,
-    edit: setTransport('authenticated'),
-  },
+/** One sentence on the effect of each choice. */
+const HINTS: Readonly<Record<Part, string>> = {
+  datagram: strings.messagesMayBeLostDoubled,
+  reliable: strings.eachMessageArrivesExactlyOnce,
+  authenticated: strings.reliableAndForgedMessagesAre,
+  'crash-stop': strings.aCrashedProcessNeverRestarts,
+  'crash-recovery': strings.aCrashedProcessCanRestart,
+  arbitrary: strings.processesMayAlsoLie,
+  synchronous: strings.delaysPausesAndClockErrors,
+  'partially-synchronous': strings.delaysAreBoundedFromSome,
+  asynchronous: strings.everyMessageArrivesEventuallyBut,
 };
 
-const PROCESSES: Readonly<Record<Scenario['model']['process'], Choice>> = {
-  'crash-stop': {
-    hint: strings.aCrashedProcessNeverRestarts,
-    edit: setModel({ process: 'crash-stop' }),
-  },
-  'crash-recovery': {
-    hint: strings.aCrashedProcessCanRestart,
-    edit: setModel({ process: 'crash-recovery' }),
-  },
-  arbitrary: {
-    hint: strings.processesMayAlsoLie,
-    edit: setModel({ process: 'arbitrary' }),
-  },
-};
-
-const TIMES: Readonly<Record<Scenario['model']['timing'], Choice>> = {
-  synchronous: {
-    hint: strings.delaysPausesAndClockErrors,
-    edit: setModel({ timing: 'synchronous' }),
-  },
-  'partially-synchronous': {
-    hint: strings.delaysAreBoundedFromSome,
-    edit: setModel({ timing: 'partially-synchronous' }),
-  },
-  asynchronous: {
-    hint: strings.everyMessageArrivesEventuallyBut,
-    edit: setModel({ timing: 'asynchronous' }),
-  },
-};
+const LINKS = ['datagram', 'reliable', 'authenticated'] as const;
+const PROCESSES = ['crash-stop', 'crash-recovery', 'arbitrary'] as const;
+const TIMES = ['synchronous', 'partially-synchronous', 'asynchronous'] as const;
 
 export function ModelChoices(props: MenuProps) {
   const { network, model } = useSession((state) => state.simulation.scenario);
   return (
     <Menu name={strings.systemModel} side="top" {...props}>
-      <Choices title={strings.links} choices={LINKS} chosen={network.transport} />
+      <Choices title={strings.links} ids={LINKS} editOf={setTransport} chosen={network.transport} />
       {network.transport !== 'datagram' && <SegmentsItem />}
-      <Choices title={strings.processes} choices={PROCESSES} chosen={model.process} />
-      <Choices title={strings.time} choices={TIMES} chosen={model.timing} />
+      <Choices
+        title={strings.processes}
+        ids={PROCESSES}
+        editOf={(process) => setModel({ process })}
+        chosen={model.process}
+      />
+      <Choices title={strings.time} ids={TIMES} editOf={(timing) => setModel({ timing })} chosen={model.timing} />
       {model.timing === 'partially-synchronous' && <GstItem gst={model.gst} />}
     </Menu>
   );
 }
 
-function Choices({
-  title,
-  choices,
-  chosen,
-}: {
+interface ChoicesProps<Id> {
   readonly title: string;
-  readonly choices: Readonly<Partial<Record<Part, Choice>>>;
-  readonly chosen: Part;
-}) {
+  readonly ids: readonly Id[];
+  readonly editOf: (id: Id) => Edit;
+  readonly chosen: Id;
+}
+
+function Choices<Id extends Part>({ title, ids, editOf, chosen }: ChoicesProps<Id>) {
   return (
     <DropdownMenu.RadioGroup value={chosen}>
       <DropdownMenu.Label className={styles.heading}>{title}</DropdownMenu.Label>
-      {(Object.entries(choices) as [Part, Choice][]).map(([id, { hint, edit }]) => {
+      {ids.map((id) => {
         const word = MODEL_WORDS[id];
-        const obstacle = id === chosen ? undefined : obstacleTo(edit);
+        const obstacle = id === chosen ? undefined : obstacleTo(editOf(id));
         return (
           <DropdownMenu.RadioItem
             key={id}
             value={id}
             className={styles.item}
             disabled={obstacle !== undefined}
-            onSelect={() => id !== chosen && session.edit(edit, strings.model(word))}
+            onSelect={() => id !== chosen && session.edit(editOf(id), strings.model(word))}
           >
-            <DropdownMenu.ItemIndicator className={styles.tick}>
-              <Check size={14} aria-hidden="true" />
-            </DropdownMenu.ItemIndicator>
+            {TICK}
             <span className={styles.name}>{word}</span>
-            <span className={controls.hint}>{obstacle ?? hint}</span>
+            <span className={controls.hint}>{obstacle ?? HINTS[id]}</span>
           </DropdownMenu.RadioItem>
         );
       })}
     </DropdownMenu.RadioGroup>
   );
 }
+
+const TICK = (
+  <DropdownMenu.ItemIndicator className={styles.tick}>
+    <Check size={14} aria-hidden="true" />
+  </DropdownMenu.ItemIndicator>
+);
 
 /** Toggles the transport's segments, which are hidden by default. */
 function SegmentsItem() {
@@ -125,9 +98,7 @@ function SegmentsItem() {
       checked={segments}
       onCheckedChange={(checked) => useUi.setState({ segments: checked })}
     >
-      <DropdownMenu.ItemIndicator className={styles.tick}>
-        <Check size={14} aria-hidden="true" />
-      </DropdownMenu.ItemIndicator>
+      {TICK}
       <span className={styles.name}>{strings.segments}</span>
       <span className={controls.hint}>{strings.showEverySegment}</span>
     </DropdownMenu.CheckboxItem>

@@ -9,6 +9,7 @@ import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import styles from './scenario-panel.module.css';
+import { RangeField, ThousandthsField } from './thousandths-fields.tsx';
 
 const MS = 1000;
 /** A probability has six decimal places, so a percentage has four. */
@@ -16,36 +17,14 @@ const DECIMALS = 4;
 
 export function NetworkEditor({ children }: { readonly children?: ReactNode }) {
   const { delay, loss, duplicate, fifo } = useSession((state) => state.simulation.scenario.network);
-  const [low, high] = delay;
-  const setDelay = (from: number, to: number) =>
-    session.edit(
-      setNetwork({ delay: [Math.min(from, to), Math.max(from, to)] }),
-      strings.delayToMs(from / MS, to / MS),
-    );
+  const setDelay = (next: readonly [number, number]) =>
+    session.edit(setNetwork({ delay: next }), strings.delayToMs(next[0] / MS, next[1] / MS));
   return (
     <section>
       <h3 className={styles.heading}>{strings.network}</h3>
       <div className={styles.options}>
         {children}
-        <span className={controls.row}>
-          <NumberField
-            label={strings.delay}
-            value={low / MS}
-            min={0}
-            max={60_000}
-            width={64}
-            onSettle={(ms) => setDelay(ms * MS, Math.max(high, ms * MS))}
-          />
-          <NumberField
-            label={strings.to}
-            value={high / MS}
-            min={0}
-            max={60_000}
-            unit="ms"
-            width={64}
-            onSettle={(ms) => setDelay(Math.min(low, ms * MS), ms * MS)}
-          />
-        </span>
+        <RangeField label={strings.delay} value={delay} onSettle={setDelay} />
         <Tail />
         <span className={controls.row}>
           <NumberField
@@ -92,15 +71,6 @@ function Tail() {
   const tail = useSession((state) => state.simulation.scenario.network.tail ?? 0);
   const isBounded = useSession((state) => boundedFrom(state.simulation.scenario.model) < Infinity);
   if (isBounded) return null;
-  return (
-    <NumberField
-      label={strings.longTail}
-      value={tail / MS}
-      min={0}
-      max={60_000}
-      unit="ms"
-      width={64}
-      onSettle={(ms) => session.edit(setNetwork({ tail: ms * MS }), strings.longTail)}
-    />
-  );
+  const set = (next: number) => session.edit(setNetwork({ tail: next }), strings.longTail);
+  return <ThousandthsField label={strings.longTail} value={tail} onSettle={set} />;
 }

@@ -16,8 +16,7 @@ import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { Dials } from './dials.tsx';
 import styles from './scenario-panel.module.css';
-
-const MS = 1000;
+import { RangeField, ThousandthsField } from './thousandths-fields.tsx';
 
 export function OptionsEditor() {
   const protocol = useSession((state) => state.simulation.protocol);
@@ -111,22 +110,15 @@ function OptionField({ option, value, ceiling, departure, set }: OptionFieldProp
     const change = departure(one);
     return change === undefined ? title : strings.changedValue(change, title);
   };
+  const field = { label: option.title, unit: option.kind.startsWith('duration') ? 'ms' : '', onSettle: set };
   switch (option.kind) {
     case 'duration':
     case 'number':
-      return (
-        <NumberField
-          label={option.title}
-          value={Number(value) / MS}
-          min={option.min / MS}
-          max={option.max / MS}
-          {...(option.kind === 'duration' && { unit: 'ms' })}
-          onSettle={(number) => set(number * MS)}
-        />
-      );
+      return <ThousandthsField {...field} min={option.min} max={option.max} width={84} value={Number(value)} />;
     case 'durations':
     case 'numbers':
-      return <RangeOption option={option} value={value as readonly [number, number]} set={set} />; // guaranteed by `kind`
+      // The kind guarantees the value's type.
+      return <RangeField {...field} min={option.min} max={option.max} value={value as readonly [number, number]} />;
     case 'integer':
       return (
         <NumberField
@@ -177,35 +169,5 @@ function TextOption({ option, value, set }: Omit<OptionFieldProps, 'ceiling' | '
         onKeyDown={(event) => event.key === 'Enter' && settle()}
       />
     </label>
-  );
-}
-
-interface RangeOptionProps {
-  readonly option: Extract<OptionDefinition, { readonly kind: 'durations' | 'numbers' }>;
-  readonly value: readonly [number, number];
-  readonly set: (next: OptionValue) => void;
-}
-
-/** Moving one end of the range past the other moves both. */
-function RangeOption({ option, value: [low, high], set }: RangeOptionProps) {
-  const limits = { min: option.min / MS, max: option.max / MS };
-  return (
-    <span className={controls.row}>
-      <NumberField
-        label={option.title}
-        value={low / MS}
-        {...limits}
-        width={64}
-        onSettle={(ms) => set([ms * MS, Math.max(high, ms * MS)])}
-      />
-      <NumberField
-        label={strings.to}
-        value={high / MS}
-        {...limits}
-        unit={option.kind === 'durations' ? 'ms' : ''}
-        width={64}
-        onSettle={(ms) => set([Math.min(low, ms * MS), ms * MS])}
-      />
-    </span>
   );
 }

@@ -1,6 +1,6 @@
 /** Buttons that make a file and save it, with progress and Cancel. Leaving the panel cancels too. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
 import * as strings from '#strings/media.ts';
 import type { ReportProgress } from '../../../media/encode-film.ts';
 import { nextTask } from '../../../scheduling/next-task.ts';
@@ -8,6 +8,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { save } from '../../base/browser/download.ts';
 import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
+import { useJob } from '../../base/workers/job.ts';
 import styles from './media.module.css';
 
 export type MadeFile = readonly [file: Blob, extension: string, warning?: string];
@@ -18,10 +19,6 @@ export interface Download {
   readonly make: ((report: ReportProgress) => Promise<MadeFile>) | undefined;
 }
 
-type Job =
-  | { readonly status: 'working'; readonly label: string; readonly percent: number }
-  | { readonly status: 'idle'; readonly message: string; readonly problem?: string | undefined };
-
 interface DownloadsProps {
   readonly title: string;
   readonly downloads: readonly Download[];
@@ -29,9 +26,29 @@ interface DownloadsProps {
   readonly mainButton?: ReactNode;
 }
 
+const NOT_BEGUN = { label: '', percent: 0, saved: '', warning: '' };
+
 export function Downloads({ title, downloads, mainButton }: DownloadsProps) {
-  const { job, start, cancel } = useJob(title);
-  const running = job.status === 'working' ? job.label : undefined;
+  const [{ status, error, label, percent, saved, warning }, job] = useJob(NOT_BEGUN);
+  const running = status === 'running' ? label : undefined;
+  const start = ({ label, make }: Download) =>
+    make &&
+    job.start(
+      async (signal, report) => {
+        const onProgress: ReportProgress = async (share) => {
+          signal.throwIfAborted();
+          report({ percent: Math.floor(100 * share) });
+          await nextTask();
+        };
+        await onProgress(0);
+        const [file, extension, warning = ''] = await make(onProgress);
+        signal.throwIfAborted();
+        const name = `${fileName(title)}.${extension}`;
+        save(name, file, file.type);
+        report({ saved: strings.saved(name, Math.ceil(file.size / 1e5) / 10), warning });
+      },
+      { label },
+    );
   return (
     <div className={styles.actions}>
       {mainButton}
@@ -43,55 +60,19 @@ export function Downloads({ title, downloads, mainButton }: DownloadsProps) {
             key={download.label}
             look={index === 0 && !mainButton && !isRunning ? 'primary' : undefined}
             disabled={!isRunning && (running !== undefined || download.make === undefined)}
-            onClick={({ detail }) => (isRunning ? detail !== 2 && cancel() : start(download))}
+            onClick={({ detail }) => (isRunning ? detail !== 2 && job.stop() : start(download))}
           >
             {isRunning ? strings.cancel : download.label}
           </Button>
         );
       })}
-      {job.status === 'working' && <progress aria-label={strings.makingTheFile} max={100} value={job.percent} />}
+      {status === 'running' && <progress aria-label={strings.makingTheFile} max={100} value={percent} />}
       <span role="status" className={controls.hint}>
-        {job.status === 'idle' && job.message}
+        {status === 'stopped' ? strings.cancelled : saved}
       </span>
-      {job.status === 'idle' && job.problem && <Alert>{job.problem}</Alert>}
+      <Alert>{status === 'failed' ? strings.failed(error) : warning}</Alert>
     </div>
   );
-}
-
-function useJob(title: string): { job: Job; start: (download: Download) => Promise<void>; cancel: () => void } {
-  const [job, setJob] = useState<Job>({ status: 'idle', message: '' });
-  const controller = useRef<AbortController>(undefined);
-  useEffect(() => () => controller.current?.abort(), []);
-  const start = async ({ label, make }: Download) => {
-    if (make === undefined) return;
-    controller.current = new AbortController();
-    const { signal } = controller.current;
-    const report: ReportProgress = async (share) => {
-      signal.throwIfAborted();
-      setJob({ status: 'working', label, percent: Math.floor(100 * share) });
-      await nextTask();
-    };
-    try {
-      await report(0);
-      const [file, extension, problem] = await make(report);
-      signal.throwIfAborted();
-      const name = `${fileName(title)}.${extension}`;
-      save(name, file, file.type);
-      setJob({ status: 'idle', message: strings.saved(name, Math.ceil(file.size / 1e5) / 10), problem });
-    } catch (error) {
-      if (!signal.aborted)
-        setJob({
-          status: 'idle',
-          message: '',
-          problem: strings.failed(error instanceof Error ? error.message : String(error)),
-        });
-    }
-  };
-  const cancel = () => {
-    controller.current?.abort();
-    setJob({ status: 'idle', message: strings.cancelled });
-  };
-  return { job, start, cancel };
 }
 
 export function fileName(title: string): string {
