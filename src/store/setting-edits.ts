@@ -14,10 +14,6 @@ export function removeRequest(entry: number): Edit {
   return (scenario) => ({ ...scenario, workload: scenario.workload.toSpliced(entry, 1) });
 }
 
-export function setTransport(transport: Network['transport']): Edit {
-  return (scenario) => ({ ...scenario, network: { ...scenario.network, transport } });
-}
-
 /** Removes the global stabilization time. */
 export function withoutGst(): Edit {
   return (scenario) => {

@@ -32,7 +32,7 @@ export function controlArbitrary(protocol: ProtocolDefinition, first: Scenario):
     oddNumber(1_000).map(edits.setSeed),
     oddText.map(edits.setTitle),
     oddText.map((notes) => (scenario) => ({ ...scenario, notes })),
-    fc.constantFrom('datagram' as const, 'reliable' as const, 'authenticated' as const).map(settings.setTransport),
+    fc.constantFrom('datagram', 'reliable', 'authenticated').map((transport) => settings.setNetwork({ transport })),
     fc.constantFrom('synchronous' as const, 'asynchronous' as const).map((timing) => edits.setModel({ timing })),
     time.map((gst) => edits.setModel({ gst })),
     fc.constant(settings.withoutGst()),

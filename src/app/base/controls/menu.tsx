@@ -44,12 +44,13 @@ interface MenuItemProps {
   readonly title: ReactNode;
   /** Below the title. */
   readonly hint?: string | undefined;
+  readonly disabled?: boolean;
   readonly onSelect: (event: Event) => void;
 }
 
-export function MenuItem({ title, hint, onSelect }: MenuItemProps) {
+export function MenuItem({ title, hint, ...item }: MenuItemProps) {
   return (
-    <DropdownMenu.Item className={styles.item} onSelect={onSelect}>
+    <DropdownMenu.Item className={styles.item} {...item}>
       {title}
       {hint !== undefined && <span className={styles.hint}>{hint}</span>}
     </DropdownMenu.Item>

@@ -1,4 +1,5 @@
 /** Edits the feedback for a choice: its explanation and, for a wrong choice, an optional what-if run. */
+
 import * as strings from '#strings/lesson-editor.ts';
 import type { Choice } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -7,7 +8,7 @@ import { session } from '../../document/session/session.ts';
 import { currentStep } from './draft.ts';
 import styles from './lesson-editor.module.css';
 import { Line } from './lines.tsx';
-import { scenarioText } from './moments.ts';
+import { runSource } from './moments.ts';
 
 interface ChoiceOutcomeProps {
   readonly choice: Choice;
@@ -43,6 +44,6 @@ export function ChoiceOutcome({ choice, place, onChange }: ChoiceOutcomeProps) {
 function captureRun(): Pick<Choice, 'run' | 'until'> {
   const { simulation, cursor } = session.getState();
   const { at = 0, askAt = at } = currentStep()?.look ?? {};
-  const run = { kind: 'text', text: scenarioText(simulation.scenario, simulation.protocol) } as const;
+  const run = runSource(simulation);
   return Math.round(cursor) > askAt ? { run, until: Math.round(cursor) } : { run };
 }

@@ -1,9 +1,6 @@
-/** The lesson editor's Export menu. */
-import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/lesson-editor.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
-import styles from '../../base/controls/menu.module.css';
-import { Menu } from '../../base/controls/menu.tsx';
+import { Menu, MenuItem } from '../../base/controls/menu.tsx';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
 import { saveLessonPage, saveLessonText, saveScormPackage } from './export-lesson.ts';
 
@@ -25,15 +22,7 @@ export function ExportMenu({ lesson, whole, say, ...menu }: ExportMenuProps) {
   return (
     <Menu name={strings.exportLabel} side="bottom" {...menu}>
       {FORMATS.map(([title, hint, act, needsWhole]) => (
-        <DropdownMenu.Item
-          key={title}
-          className={styles.item}
-          disabled={needsWhole && !whole}
-          onSelect={() => say(act(lesson))}
-        >
-          {title}
-          <span className={styles.hint}>{hint}</span>
-        </DropdownMenu.Item>
+        <MenuItem key={title} {...{ title, hint }} disabled={needsWhole && !whole} onSelect={() => say(act(lesson))} />
       ))}
     </Menu>
   );

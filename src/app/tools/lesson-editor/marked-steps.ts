@@ -16,7 +16,7 @@ import type { LessonStep } from '../../../teach/lesson/lesson.ts';
 import { MAX_STEPS } from '../../../teach/lesson/limits.ts';
 import { subscribeToWorkbench } from '../../document/open/open.ts';
 import { changeLesson, currentDraft } from './draft.ts';
-import { scenarioText } from './moments.ts';
+import { runSource, scenarioText } from './moments.ts';
 
 /** A step for each moment of a run with marks. The author's sentences become the steps' texts. */
 export function stepsOfMarks(run: Simulation, view: string): readonly LessonStep[] {
@@ -48,7 +48,7 @@ export function followMarks(): () => void {
       const read = run?.kind === 'text' ? parseText(run.text, loaded) : undefined;
       return read?.ok && read.value.protocol === old.protocol && scenarioText(read.value, protocol) === oldText;
     };
-    const run = { kind: 'text', text: scenarioText(scenario, protocol) } as const;
+    const run = runSource(now.simulation);
     changeLesson({
       steps: currentDraft()?.lesson.steps.map((step) => (showsRun(step) ? { ...step, run } : step)) ?? [],
     });

@@ -4,6 +4,7 @@ import * as strings from '#strings/lesson-editor.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
@@ -20,14 +21,13 @@ import { changeStep, currentDraft, currentStep, rearrange, useDraft } from './dr
 /** Captures the run, playhead, speed, views and selection. */
 function captureStep(): Pick<LessonStep, 'run' | 'look'> {
   const { simulation, cursor } = session.getState();
-  const text = scenarioText(simulation.scenario, simulation.protocol);
   const look: Look = {
     at: Math.round(cursor),
     ...currentSpeed(),
     views: currentViews(simulation.protocol),
     ...highlighted(),
   };
-  return { run: { kind: 'text', text }, look };
+  return { run: runSource(simulation), look };
 }
 
 /** Adaptive speed has no fixed value, so the step then uses the default. */
@@ -52,6 +52,10 @@ export function currentViews(protocol: ProtocolDefinition): readonly string[] {
 /** The scenario's text. A gallery run gives its exact gallery text, so that the lesson file can refer to it by path. */
 export function scenarioText(scenario: Scenario, protocol: ProtocolDefinition): string {
   return sameGalleryRun({ scenario, protocol })?.text ?? printText(scenario, protocol).trimEnd();
+}
+
+export function runSource({ scenario, protocol }: Pick<Simulation, 'scenario' | 'protocol'>) {
+  return { kind: 'text', text: scenarioText(scenario, protocol) } as const;
 }
 
 function highlighted(): Pick<Look, 'highlight' | 'event'> {

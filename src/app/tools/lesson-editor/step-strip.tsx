@@ -1,11 +1,21 @@
 /** The row of a draft's steps, where the author selects, reorders, duplicates and deletes them. */
-import { Camera, ChevronLeft, ChevronRight, CircleHelp, CopyPlus, Play, Plus, Trash2 } from 'lucide-react';
-import { type KeyboardEvent, type ReactNode, useState } from 'react';
+
+import {
+  Camera,
+  ChevronLeft,
+  ChevronRight,
+  CircleHelp,
+  CopyPlus,
+  type LucideIcon,
+  Play,
+  Plus,
+  Trash2,
+} from 'lucide-react';
+import { type KeyboardEvent, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import type { LessonStep } from '../../../teach/lesson/lesson.ts';
 import { plainText } from '../../../teach/lesson/markup.ts';
-import controls from '../../../views/ui/controls.module.css';
-import { Button } from '../../base/controls/button.tsx';
+import { Button, IconButton } from '../../base/controls/button.tsx';
 import { moveStep, rearrange } from './draft.ts';
 import styles from './lesson-editor.module.css';
 import { addMoment, openStep, setToPlayhead, startHere } from './moments.ts';
@@ -91,6 +101,9 @@ function Tools({ steps, selected }: StripProps) {
         ]),
     { Icon: Play, title: strings.stopHere, hint: strings.theStepPlaysUp, act: () => setToPlayhead('until') },
   ];
+  const icon = (Icon: LucideIcon, name: string, onClick: () => void, disabled = false) => (
+    <IconButton {...{ Icon, name, onClick, disabled }} look={undefined} size={15} isTitled />
+  );
   return (
     <fieldset className={styles.tools} aria-label={strings.step(selected + 1)}>
       {tools.map(({ Icon, title, hint, act }) => (
@@ -99,43 +112,10 @@ function Tools({ steps, selected }: StripProps) {
           {title}
         </Button>
       ))}
-      <IconButton name={strings.moveLeft} disabled={selected === 0} onClick={() => moveStep(selected, selected - 1)}>
-        <ChevronLeft size={15} aria-hidden="true" />
-      </IconButton>
-      <IconButton
-        name={strings.moveRight}
-        disabled={selected === steps.length - 1}
-        onClick={() => moveStep(selected, selected + 1)}
-      >
-        <ChevronRight size={15} aria-hidden="true" />
-      </IconButton>
-      <IconButton
-        name={strings.duplicateStep}
-        onClick={() => rearrange(steps.toSpliced(selected + 1, 0, copy), selected + 1)}
-      >
-        <CopyPlus size={15} aria-hidden="true" />
-      </IconButton>
-      <IconButton
-        name={strings.deleteStep}
-        onClick={() => rearrange(steps.toSpliced(selected, 1), Math.max(selected - 1, 0))}
-      >
-        <Trash2 size={15} aria-hidden="true" />
-      </IconButton>
+      {icon(ChevronLeft, strings.moveLeft, () => moveStep(selected, selected - 1), selected === 0)}
+      {icon(ChevronRight, strings.moveRight, () => moveStep(selected, selected + 1), selected === steps.length - 1)}
+      {icon(CopyPlus, strings.duplicateStep, () => rearrange(steps.toSpliced(selected + 1, 0, copy), selected + 1))}
+      {icon(Trash2, strings.deleteStep, () => rearrange(steps.toSpliced(selected, 1), Math.max(selected - 1, 0)))}
     </fieldset>
-  );
-}
-
-interface IconButtonProps {
-  readonly name: string;
-  readonly disabled?: boolean;
-  readonly onClick: () => void;
-  readonly children: ReactNode;
-}
-
-function IconButton({ name, disabled = false, onClick, children }: IconButtonProps) {
-  return (
-    <Button className={controls.icon} aria-label={name} title={name} disabled={disabled} onClick={onClick}>
-      {children}
-    </Button>
   );
 }

@@ -1,4 +1,5 @@
 /** Edits a step's task: its goal, the condition that solves it, and a sample solution. */
+
 import { useId, useMemo } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import { readCondition } from '../../../core/scenario/query/read-query.ts';
@@ -10,7 +11,7 @@ import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { useSession } from '../../document/session/session.ts';
 import styles from './lesson-editor.module.css';
 import { Line, QueryLine } from './lines.tsx';
-import { scenarioText } from './moments.ts';
+import { runSource } from './moments.ts';
 
 interface TaskFormProps {
   readonly task: Task | undefined;
@@ -62,7 +63,7 @@ export function TaskForm({ task, onChange }: TaskFormProps) {
             <Button
               disabled={solved !== true}
               title={strings.changeTheRunUntil}
-              onClick={() => onChange({ ...task, solution: asRunSource(simulation) })}
+              onClick={() => onChange({ ...task, solution: runSource(simulation) })}
             >
               {task.solution === undefined ? strings.saveThisRun : strings.replaceTheSolutionByThis}
             </Button>
@@ -71,11 +72,4 @@ export function TaskForm({ task, onChange }: TaskFormProps) {
       )}
     </fieldset>
   );
-}
-
-function asRunSource({
-  scenario,
-  protocol,
-}: Parameters<typeof isSolved>[1] & { protocol: Parameters<typeof scenarioText>[1] }) {
-  return { kind: 'text', text: scenarioText(scenario, protocol) } as const;
 }

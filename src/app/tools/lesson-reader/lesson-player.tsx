@@ -29,10 +29,10 @@ const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
 const HISTORY_SCALE = 1.7;
 
 /** For a slide, which has the step's text beside it. */
-export function LessonPlayer({ open, ...props }: PlayerProps & { readonly open: OpenLesson }) {
+export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { readonly open: OpenLesson }) {
   return (
     <div className={`${controls.card} ${styles.slide}`}>
-      <Player {...useStepPlayer(open)} {...props} />
+      <Player {...useStepPlayer(open)} onStep={onStep} />
     </div>
   );
 }

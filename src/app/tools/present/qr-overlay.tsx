@@ -1,7 +1,8 @@
 /** The link of the run or step as a QR code that fills the screen. */
+
 import { X } from 'lucide-react';
-import { useEffect, useState } from 'react';
 import * as strings from '#strings/presenter.ts';
+import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { MAX_QR_CHARACTERS, QrCode } from '../../base/controls/qr-code.tsx';
 import { audienceLink } from './audience-link.ts';
 import styles from './presenter.module.css';
@@ -11,10 +12,7 @@ const ON_DISK = strings.thisPageWasOpened;
 const TOO_LONG = strings.thisRunIsTooLong;
 
 export function QrOverlay() {
-  const [link, setLink] = useState('');
-  useEffect(() => {
-    audienceLink().then(setLink, () => setLink(''));
-  }, []);
+  const { value: link = '' } = useLoaded(audienceLink);
   const wrong = location.protocol === 'file:' ? ON_DISK : link.length > MAX_QR_CHARACTERS ? TOO_LONG : undefined;
   return (
     <div className={styles.code} role="dialog" aria-label={strings.qrCodeTitle}>

@@ -80,7 +80,6 @@ export function handleRemote({ kind }: Remote): void {
 
 /** Sends the state to the notes window and handles its commands. The returned function stops that. */
 export function shareSlides(): () => void {
-  if (typeof BroadcastChannel === 'undefined') return () => {};
   const channel = openChannel();
   let last = '';
   let steps = notedSteps();

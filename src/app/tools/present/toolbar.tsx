@@ -1,11 +1,21 @@
 /** The line under the slide. At rest it has the title, and the controls take its place when they are needed. */
 
-import { Copy, EyeOff, NotebookText, PanelRight, PenLine, QrCode as QrSign, Share2, X } from 'lucide-react';
-import type { ReactNode, Ref } from 'react';
+import {
+  Copy,
+  EyeOff,
+  type LucideIcon,
+  NotebookText,
+  PanelRight,
+  PenLine,
+  QrCode as QrSign,
+  Share2,
+  X,
+} from 'lucide-react';
+import type { ComponentProps, Ref } from 'react';
 import * as strings from '#strings/presenter.ts';
 import * as shellStrings from '#strings/shell.ts';
 import { runTitle } from '../../../story/title.ts';
-import shared from '../../../views/ui/controls.module.css';
+import { Button } from '../../base/controls/button.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import { stopPresenting, usePresenting } from '../../document/open/presenting.ts';
 import { useSession } from '../../document/session/session.ts';
@@ -35,29 +45,15 @@ export function Toolbar({ toolsRef }: { readonly toolsRef: Ref<HTMLDivElement> }
         <div ref={toolsRef} className={styles.timelineTools} />
         <div className={styles.undo}>{open === undefined && <UndoChanges />}</div>
         <div className={styles.signs}>
-          <IconButton label={strings.inspector} pressed={details} onClick={toggleDetails}>
-            <PanelRight aria-hidden="true" />
-          </IconButton>
+          <Sign Icon={PanelRight} label={strings.inspector} aria-pressed={details} onClick={toggleDetails} />
           {open?.lesson.steps[open.step]?.question !== undefined && (
-            <IconButton label={strings.copyQuestionAndChoicesC} onClick={copyQuestion}>
-              <Copy aria-hidden="true" />
-            </IconButton>
+            <Sign Icon={Copy} label={strings.copyQuestionAndChoicesC} onClick={copyQuestion} />
           )}
-          <IconButton label={strings.penP} pressed={pen} onClick={togglePen}>
-            <PenLine aria-hidden="true" />
-          </IconButton>
-          <IconButton label={strings.notesInASecondWindow} onClick={openNotes}>
-            <NotebookText aria-hidden="true" />
-          </IconButton>
-          <IconButton label={strings.qrCodeOfTheLink} onClick={() => handleRemote({ kind: 'code' })}>
-            <QrSign aria-hidden="true" />
-          </IconButton>
-          <IconButton label={shellStrings.share} onClick={() => openShare()}>
-            <Share2 aria-hidden="true" />
-          </IconButton>
-          <IconButton label={strings.darkScreenB} onClick={() => handleRemote({ kind: 'blank' })}>
-            <EyeOff aria-hidden="true" />
-          </IconButton>
+          <Sign Icon={PenLine} label={strings.penP} aria-pressed={pen} onClick={togglePen} />
+          <Sign Icon={NotebookText} label={strings.notesInASecondWindow} onClick={openNotes} />
+          <Sign Icon={QrSign} label={strings.qrCodeOfTheLink} onClick={() => handleRemote({ kind: 'code' })} />
+          <Sign Icon={Share2} label={shellStrings.share} onClick={() => openShare()} />
+          <Sign Icon={EyeOff} label={strings.darkScreenB} onClick={() => handleRemote({ kind: 'blank' })} />
         </div>
       </div>
       {open && (
@@ -65,43 +61,22 @@ export function Toolbar({ toolsRef }: { readonly toolsRef: Ref<HTMLDivElement> }
           {open.step + 1} / {open.lesson.steps.length}
         </span>
       )}
-      <button
-        type="button"
-        className={shared.button}
-        aria-pressed={!isStepwise}
-        title={strings.showAllHint}
-        onClick={toggleFuture}
-      >
+      <Button aria-pressed={!isStepwise} title={strings.showAllHint} onClick={toggleFuture}>
         {strings.showAllU}
-      </button>
-      <IconButton label={strings.endThePresentationEscape} onClick={stopPresenting}>
-        <X aria-hidden="true" />
-      </IconButton>
+      </Button>
+      <Sign Icon={X} label={strings.endThePresentationEscape} onClick={stopPresenting} />
     </div>
   );
 }
 
-function IconButton({
+function Sign({
+  Icon,
   label,
-  pressed,
-  onClick,
-  children,
-}: {
-  readonly label: string;
-  readonly pressed?: boolean;
-  readonly onClick: () => void;
-  readonly children: ReactNode;
-}) {
+  ...button
+}: ComponentProps<'button'> & { readonly Icon: LucideIcon; readonly label: string }) {
   return (
-    <button
-      type="button"
-      className={styles.sign}
-      aria-label={label}
-      aria-pressed={pressed}
-      title={label}
-      onClick={onClick}
-    >
-      {children}
+    <button type="button" className={styles.sign} aria-label={label} title={label} {...button}>
+      <Icon aria-hidden="true" />
     </button>
   );
 }

@@ -5,7 +5,7 @@ import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import { type Edit, setModel } from '../../../store/edits.ts';
-import { setTransport, withoutGst } from '../../../store/setting-edits.ts';
+import { setNetwork, withoutGst } from '../../../store/setting-edits.ts';
 import { excludedFault } from '../../../story/excluded-fault.ts';
 import { faultLabels } from '../../../story/faults/fault-label.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -37,7 +37,12 @@ export function ModelChoices(props: MenuProps) {
   const { network, model } = useSession((state) => state.simulation.scenario);
   return (
     <Menu name={strings.systemModel} side="top" {...props}>
-      <Choices title={strings.links} ids={LINKS} editOf={setTransport} chosen={network.transport} />
+      <Choices
+        title={strings.links}
+        ids={LINKS}
+        editOf={(transport) => setNetwork({ transport })}
+        chosen={network.transport}
+      />
       {network.transport !== 'datagram' && <SegmentsItem />}
       <Choices
         title={strings.processes}
