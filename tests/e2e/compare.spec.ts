@@ -71,7 +71,12 @@ test('from the workbench by the palette, and back to it with nothing lost', asyn
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeVisible();
   await expect(page).toHaveURL(/crash/);
-  await page.getByTitle('Choose another run').last().click();
+  const choose = page.getByTitle('Choose another run').last();
+  await choose.click();
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(choose, 'a dialog gives the focus back').toBeFocused();
+  await choose.click();
   await page.getByRole('searchbox').fill(new URL('#/chain/one-dies', page.url()).href);
   await expectClean(page, '[role="dialog"]');
   await page.getByRole('button', { name: 'The run of this link' }).click();
