@@ -58,10 +58,11 @@ export function trySettings(run: Simulation, { id, fallback, places }: Settings)
 export function* outcomeAfter(
   run: Simulation,
   scenario: Scenario,
-): Pieces<Pick<Outcome, 'brief' | 'result'> | undefined> {
+): Pieces<{ readonly brief: string; readonly result: Outcome['result'] } | undefined> {
   const edited = yield* editedRun(run, scenario);
   const outcome = edited && (yield* findOutcome(edited));
-  return outcome && { brief: outcome.brief, result: outcome.result };
+  // Only the text, because a sentence loses its class on the way from a worker.
+  return outcome && { brief: String(outcome.brief), result: outcome.result };
 }
 
 function* tryEdit(run: Simulation, edit: Edit, judge: (edited: Simulation) => Pieces<Trial>): Pieces<Trial> {

@@ -25,7 +25,8 @@ it('foresees the effect and the outcome that a dropped fault then has, also wher
     session.compute(Infinity, Infinity);
     atOnce(makeRoom(session, run.scenario));
     expect(atOnce(effectOfFaults(session.getState().simulation, [0])).difference).toBe(difference);
-    expect(outcomeOf(session.getState().simulation)).toMatchObject(foreseen);
+    const { brief, result } = outcomeOf(session.getState().simulation);
+    expect(structuredClone(foreseen), 'as a worker sends it').toEqual({ brief: String(brief), result });
   }
 });
 
