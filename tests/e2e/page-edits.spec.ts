@@ -95,3 +95,16 @@ test('a named run stays when its changes are undone, and Undo survives a reload'
   await expect(page.getByRole('link', { name: /^Open / })).toHaveCount(2);
   await expect(page.getByRole('listitem').filter({ hasText: 'Mine' })).toContainText('crash');
 });
+
+test('the changes to a gallery run can be undone at once after a reload', async ({ page }) => {
+  await page.goto('./#/raft/leader-crashes');
+  const title = page.getByLabel('Title of the scenario');
+  await known(page);
+  const original = await title.inputValue();
+  for (const process of ['S2', 'S3']) await crash(page, process);
+  await expect(page).not.toHaveURL(/leader-crashes$/);
+  await page.reload();
+  await button(page, 'Undo my changes').click();
+  await expect(title).toHaveValue(original);
+  await expect(button(page, 'Undo my changes')).toBeHidden();
+});

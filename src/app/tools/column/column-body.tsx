@@ -5,6 +5,9 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { howToPress } from '#strings/controls.ts';
 import { allSettings, settings } from '#strings/topic-controls.ts';
 import * as strings from '#strings/workbench.ts';
+import type { Session } from '../../../store/session.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
+import { originOf } from '../../../story/origin.ts';
 import { useOpen, usePage } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -110,5 +113,14 @@ function CodeButton() {
 /** For a run that the page has prepared. */
 function StartOver() {
   const run = useOpen(({ page, pageRun }) => pageRun ?? (page.kind === 'workbench' ? page.gallery : undefined));
-  return run && <UndoChanges to={run} />;
+  const start = useSession(galleryStart);
+  const isWorkbench = useOpen(({ page }) => page.kind === 'workbench');
+  const to = run ?? (isWorkbench ? start : undefined);
+  return to && <UndoChanges to={to} />;
+}
+
+/** After a reload the address no longer names the gallery run, but Undo still knows that the edits began there. */
+function galleryStart({ past, lineage }: Session): Subject | undefined {
+  const first = past.find((step) => step.lineage === lineage);
+  return first && originOf(first).gallery && !originOf(first).isEdited ? first : undefined;
 }
