@@ -17,7 +17,7 @@ interface CellLook {
   /** The entry has just changed. An outline shows this, so that equal entries keep equal colours. */
   readonly isNew?: boolean;
   readonly fontSize?: number;
-  /** Written before the subscript. */
+  /** Written before the subscript. In a narrow cell only its first letter is, so that the subscript is not cut off. */
   readonly prefix?: string;
 }
 
@@ -44,7 +44,9 @@ export function drawCell(cell: CellContent | undefined, box: Box, look: CellLook
   const ink = hue === 'epoch-0' ? 'ink' : hue;
   const font = { ...FONTS.strong, size: fontSize };
   const { x, y } = centreOf(box);
-  const second = subscript !== undefined && box.height >= TALL_CELL ? prefix + subscript : '';
+  const hasRoom = textWidth(prefix + subscript, FONTS.label) <= box.width;
+  const name = hasRoom ? prefix : prefix.charAt(0).trim();
+  const second = subscript !== undefined && box.height >= TALL_CELL ? name + subscript : '';
   const label = text(fitted(cell.text, font, box.width), { x, y: second ? y - 7.5 : y }, font, ink, 'middle');
   const below = { x, y: y + fontSize / 2 + 0.5 };
   const slash = [
