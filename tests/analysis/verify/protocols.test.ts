@@ -89,7 +89,9 @@ class Follower {
         processes.react(locals[lane], { kind: 'timer', index }).observations.map((one) => processes.observations[one]),
       );
     const alike = named.filter((index) => JSON.stringify(sends(index)) === JSON.stringify(sent));
-    return alike.find((index) => steps(index).every((step) => taken.includes(step))) ?? alike[0] ?? named[0] ?? -1;
+    // A timer that takes no step fits any event, so the one with the most steps is chosen.
+    const fitting = alike.filter((index) => steps(index).every((step) => taken.includes(step)));
+    return fitting.toSorted((a, b) => steps(b).length - steps(a).length)[0] ?? alike[0] ?? named[0] ?? -1;
   }
 
   private receive(address: string): void {
