@@ -54,7 +54,8 @@ function piercedWalls({ laneArea, layers }) {
 function hiddenCrashes({ laneArea, layers, texts, input }) {
   const { trace, spotlight, rows, scale } = laneArea;
   const { text: sentence = '', at = 0 } = spotlight?.moment ?? {};
-  if (!/crash|is down|restart/.test(sentence)) return [];
+  // A pause looks "as if it had crashed", which speaks of no crash.
+  if (!/(?<!as if it had )crash|is down|restart/.test(sentence)) return [];
   const all = trace.landmarks(0, trace.countAt(at)).filter((id) => trace.kind(id) === 'crash');
   const last = [...new Map(all.map((id) => [trace.lane(id), id])).values()];
   const named = last.filter((id) => sentence.split(/\W/).includes(trace.lanes[trace.lane(id)]));

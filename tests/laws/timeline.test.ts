@@ -108,6 +108,13 @@ it('does not cover the cross of a wipe with the face of a clock', () => {
   expect(misleading(timelineOf(run, { at: 1000, standsAlone: true }))).toEqual([]);
 });
 
+it('does not write an open operation over the cross of its client', () => {
+  const run = runText(
+    'head-of-line-blocking processes=2 clients=2 seed=5 duration=5.3s\nnetwork delay=80ms loss=4%\nset packets=6 pace=10ms timeout=500ms\nset C2 version=http3\n@20ms C1 read page\n@20ms C2 read page\n@571ms drift S1 ppm=-500000\n@1.1s..3.6s crash C1',
+  );
+  expect(misleading(timelineOf(run, { at: 1_100_000, width: 640, height: 400 }))).toEqual([]);
+});
+
 // These checks read words. After a rewording they would find nothing, and pass.
 describe('a timeline that was made wrong', () => {
   it('is found to hide a crash', () => {

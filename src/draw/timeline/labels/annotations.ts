@@ -1,7 +1,7 @@
 /** All that is written over the lanes. The more important words take their places first, and none covers another. */
 
 import { extent, sum } from 'd3';
-import { type Box, boxAt, centreOf, overlaps, padded } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, centreOf, distanceToBox, overlaps, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { stampOf } from '../../../core/model/trace/logical-clock.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
@@ -215,6 +215,10 @@ function drawFixed(input: AnnotationInput, clocks: PlacedStamps, taken: Occupied
   const bars = periods ? drawPeriods(input, periods) : [];
   const cuts = protocol.cut ? drawCuts({ ...input, spec: protocol.cut }) : { shapes: [], labels: [] };
   const isSeen = (one: Shape) => one.kind !== 'text' || !stamps.some((box) => overlaps(box, one.box));
+  // An operation goes on past its client's crash, but its words give way to the cross.
+  const crosses = (spotlight?.crashes ?? []).map((event) => pointOf(input, event));
+  const coversCross = (one: Shape) =>
+    one.kind === 'text' && crosses.some((point) => distanceToBox(point, padded(one.box, 1)) === 0);
   const operations = drawOperations(
     {
       ...input,
@@ -225,7 +229,7 @@ function drawFixed(input: AnnotationInput, clocks: PlacedStamps, taken: Occupied
       lit: spotlight && [...spotlight.evidence, ...(spotlight.isSilent ? [] : [spotlight.moment.event ?? []].flat())],
     },
     calls,
-  ).filter(isSeen);
+  ).filter((one) => isSeen(one) && !coversCross(one));
   const words = [...bars.flatMap(({ label }) => label), ...cuts.labels.flatMap(withBackground)].filter(isSeen);
   taken.labels.push(...stamps, ...[...words, ...operations].flatMap((one) => (one.kind === 'text' ? [one.box] : [])));
   return {
