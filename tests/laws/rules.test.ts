@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { printRule } from '../../src/core/rules/print-rule.ts';
-import { originalResult, versionOf } from '../../src/core/rules/rule.ts';
+import { originalResult, usesIn, versionOf } from '../../src/core/rules/rule.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { hasDeparted } from '../../src/core/sim/changes/first-departures.ts';
 import { changesIn, isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
@@ -47,6 +47,19 @@ function hasDifference(run, from, to) {
 function sentencesOf(run) {
   const events = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => occasionAt(run, id));
   return [...events.map((at) => tellByProtocol(run, at)?.title?.toString()), toldOutcome(run)?.result];
+}
+
+/** The events whose title looks ahead, as "Cannot win" does: it asks a changed rule, and gets another answer. */
+function forecastsOf(run) {
+  const ids = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => id);
+  const asked = (id) => usesIn(() => tellByProtocol(run, occasionAt(run, id)));
+  return new Set(ids.filter((id) => asked(id).some((use) => originalResult(use) !== undefined)));
+}
+
+function expectToldAsOriginal(run, original) {
+  const forecasts = forecastsOf(run);
+  const others = (one) => sentencesOf(one).filter((_, id) => !forecasts.has(id));
+  expect(others(run)).toEqual(others(original));
 }
 
 function expectToldAndDrawn(run, pick) {
@@ -105,7 +118,7 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
       // Only a recorded decision can make the run differ.
       if (hasDifference(run, 0, run.reached)) expect(hasDeparted(run)).toBe(true);
       else expect(traceHash(run.trace)).toBe(traceHash(runToEnd(base, protocol).trace));
-      if (!hasDeparted(run)) expect(sentencesOf(run)).toEqual(sentencesOf(runToEnd(base, protocol)));
+      if (!hasDeparted(run)) expectToldAsOriginal(run, runToEnd(base, protocol));
       expectToldAndDrawn(run, pick);
     } catch (error) {
       error.message += `\n${text}`;
@@ -125,6 +138,15 @@ it.each([
   const run = runText(`${id} ${lines}\nrule ${rule}`);
   expect(hasDeparted(run)).toBe(false);
   expect(sentencesOf(run)).toEqual(sentencesOf(runText(`${id} ${lines}`)));
+});
+
+it('a title does not call a majority necessary if the changed rule, though never met, asks for less', () => {
+  const text = 'raft duration=1s\n@0s partition S1/S2/S3/S4/S5';
+  const [original, run] = [runText(text), runText(`${text}\nrule enough-votes "votes + 1 > servers / 2"`)];
+  expect(hasDeparted(run)).toBe(false);
+  expect(sentencesOf(original)).toContain('Cannot win');
+  expect(sentencesOf(run)).not.toContain('Cannot win');
+  expectToldAsOriginal(run, original);
 });
 
 // Without these, a rewording would leave `expectToldAndDrawn` no departure to check.
