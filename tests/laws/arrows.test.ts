@@ -25,7 +25,7 @@ it.each(labProtocols.filter(({ gallery }) => gallery.length > 0))(
       const picture = draw({ ...input, isInteractive: true });
       const { frame, scale, focus, flights } = picture;
       const { pick } = surfaceOf(picture, SIZES.laptop, () => input.world.at, false);
-      const others = flights.filter(({ isFaint }) => !isFaint).map(({ message, way }) => ({ message, ...way }));
+      const others = flights.filter(({ isFaint }) => !isFaint).map(({ message, track }) => ({ message, ...track }));
       for (const arrow of [...focus, ...others].filter(({ message }) => message !== undefined)) {
         const picked = SHARES.map((share) => pointOn(trackThrough(arrow.points), share)).map(({ x, y }) =>
           pick({ x: (x - frame.x) * scale, y: (y - frame.y) * scale }),

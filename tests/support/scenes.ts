@@ -132,7 +132,7 @@ export function throughWalls(
       .some((one) => separates(one, from, to));
   return [
     ...focus.map(({ message, arrow }) => ({ message, lines: arrow.flatMap(linesOf) })),
-    ...flights.map(({ message, way }) => ({ message, lines: [way.points] })),
+    ...flights.map(({ message, track }) => ({ message, lines: [track.points] })),
   ]
     .filter(({ message }) => message && isStopped(message))
     .filter(({ lines }) =>

@@ -121,7 +121,7 @@ function pickEdge(
 ): DrawnLink | undefined {
   const edges = links.filter(({ isEdge }) => isEdge);
   if (edges.length === 0) return undefined;
-  const gaps = flights.map(({ way }) => distanceToTrack(point, way));
+  const gaps = flights.map(({ track }) => distanceToTrack(point, track));
   return nearest(edges, Math.min(REACH.link / scale, ...focusGaps, ...gaps), ({ track }) =>
     distanceToTrack(point, track),
   );
@@ -134,7 +134,7 @@ function pickLine(point: Point, { scale, focus, flights, links, timeAxes }: Pict
     ...flights
       // By hand, a press on a message delivers it, so its line is left to the link.
       .filter(({ isFaint, message }) => !isFaint && message.sentAt <= at && message.waitsAt !== 'link')
-      .map(({ message, way }) => ({ from: message.from, to: message.to, message, track: way, penalty: 1 })),
+      .map(({ message, track }) => ({ from: message.from, to: message.to, message, track, penalty: 1 })),
     ...focus.map(({ from, to, message, points }) => ({
       from,
       to,

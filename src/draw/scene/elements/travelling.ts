@@ -25,8 +25,6 @@ export interface Trajectory {
 }
 
 export interface DrawnFlight extends Trajectory {
-  /** The line on which it can be pressed. */
-  readonly way: Track;
   /** The track as a faint line. `arrowAt` draws the part already travelled. */
   readonly arrow: readonly Shape[];
   /** Centred on the origin; translate them by `positionOf`. */
@@ -246,14 +244,13 @@ function drawFlight(trajectory: Trajectory, occupied: Occupied): DrawnFlight {
   const hue = waitsAt === 'link' ? trajectory.message.hue : 'epoch-0';
   if (trajectory.isFaint) {
     const shapes = [circle(ORIGIN, ROUTINE_DOT.radius, ROUTINE_DOT.paint)];
-    return { ...trajectory, way: trajectory.track, arrow: [], shapes };
+    return { ...trajectory, arrow: [], shapes };
   }
   const { points } = trajectory.track;
   occupied.arrows.push(points);
   if (trajectory.pill !== undefined) occupied.swept.push(...sweptBy(trajectory));
   return {
     ...trajectory,
-    way: trajectory.track,
     arrow: [line(points, { stroke: hue, strokeWidth: 1.2, opacity: 0.3 })],
     shapes:
       trajectory.pill === undefined

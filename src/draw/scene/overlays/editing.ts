@@ -51,7 +51,10 @@ export function withDroppedMessage(input: SceneInput, index: number | undefined)
 /** A dropped message is lost only halfway. Until then a cross shows that the drop has worked. */
 export function withDropsShown(picture: Picture, { drawnFlights }: World): Picture {
   const dropped = drawnFlights.filter(({ loss }) => loss?.reason === 'dropped');
-  const arrows = [...picture.focus, ...picture.flights.map(({ message, way }) => ({ message, points: way.points }))];
+  const arrows = [
+    ...picture.focus,
+    ...picture.flights.map(({ message, track }) => ({ message, points: track.points })),
+  ];
   const crosses = arrows
     .filter(({ message }) => dropped.some(({ send, copy }) => send === message?.send && copy === message.copy))
     .map(({ points }) => {
