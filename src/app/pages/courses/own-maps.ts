@@ -39,7 +39,8 @@ export function addOwnMaps(maps: readonly SavedMap[]): readonly string[] {
 }
 
 function saveText(id: string, text: string): void {
-  keepWork(keyOf(id), text);
+  const rescue = (theirs: string) => theirs !== text && saveText(newId(), theirs);
+  keepWork(keyOf(id), text, { rescue });
 }
 
 export function isSaved(id: string): boolean {

@@ -237,6 +237,19 @@ async function play(steps): Promise<void> {
   expectAllWork(world, [await (await loadPage(world, newTab())).allWork()], 'when the browser was closed');
 }
 
+/** Cases that random runs have found. */
+const FOUND = [
+  // A map that storage refused is written later, after another tab has saved its own under the same id.
+  [
+    ['duplicate the tab', 0, 0],
+    ['fill the storage', 0, 1],
+    ['make a course map', 0, 0],
+    ['fill the storage', 0, 0],
+    ['make a course map', 1, 0],
+    ['answer homework', 0, 0],
+  ],
+];
+
 it('keeps whatever was made and not deleted', { timeout: 0 }, async () => {
   const names = [...Object.keys(ACTIONS), 'edit', 'edit', 'name', 'name', 'make room'];
   const step = fc.tuple(fc.constantFrom(...names), fc.nat(2), fc.nat(11));
@@ -253,7 +266,8 @@ it('keeps whatever was made and not deleted', { timeout: 0 }, async () => {
   ];
   await fc.assert(law, {
     plugins,
-    numRuns: runCount(10),
+    examples: FOUND.map((steps) => [steps]),
+    numRuns: FOUND.length + runCount(10),
     seed: Number(process.env.LIGHTCONE_SEED ?? 1),
     endOnFailure: true,
   });
