@@ -39,6 +39,14 @@ test('a run of the gallery opens beside its counterpart, and both play under one
   }
 });
 
+test('the timelines open around the first difference, whenever that is found', async ({ page }) => {
+  await page.goto('./#/compare/kafka%2Fack-before-copy/kafka%2Fack-after-copy');
+  await expect(page.getByTestId('first-difference')).toContainText('acknowledges a');
+  await expect.poll(() => time(page), 'the key moment').toBeGreaterThan(0);
+  for (const run of ['first', 'second'])
+    await expect(page.getByRole('region', { name: `Timeline of the ${run} run` })).toContainText('ack a');
+});
+
 test('a text that is changed parts the runs where it says, and the address keeps it', async ({ page }) => {
   const link = linkOf(['raft seed=42 duration=4s', '@1s..3.5s every=100ms C1 write x'], 1500).slice(3);
   await page.goto(`./#/compare/${encodeURIComponent(link)}/${encodeURIComponent(link)}`);

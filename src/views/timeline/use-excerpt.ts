@@ -55,8 +55,10 @@ export function useExcerpt(
   const before = last.current;
   const held = folding && before && isHeld(folding, before, options, isPressed) ? before : undefined;
   const read = held ? undefined : story;
-  const anchor =
-    read && (before && isAnchored(read.run, before, options) ? before.anchor : anchorOf(read.run, before, options));
+  // A pair is placed around its first difference, whatever was shown before that was found.
+  const isPlaced =
+    read && before && isAnchored(read.run, before, options) && (!other || options.at === before.anchor.at);
+  const anchor = read && (isPlaced ? before.anchor : anchorOf(read.run, before, options));
   const fresh = useMemo(
     () => read && anchor && chooseAxis(otherStory ? [read, otherStory] : [read], { ...anchor, room, clock }),
     [read, otherStory, anchor, room, clock],
