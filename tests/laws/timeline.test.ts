@@ -115,6 +115,13 @@ it('does not write an open operation over the cross of its client', () => {
   expect(misleading(timelineOf(run, { at: 1_100_000, width: 640, height: 400 }))).toEqual([]);
 });
 
+it('puts dots after the timestamp of a resume, if a message that waited arrives at the same instant', () => {
+  const run = runText(
+    'timeouts seed=7 duration=3.5s\n@200ms C1 write x=1\n@1s C1 write x=2\n@2s C1 read x\n@900ms..1.5s pause S1\n@1.501s..2.401s pause S1',
+  );
+  expect(misleading(timelineOf(run, { at: 2_401_000, clocks: 'vector' }))).toEqual([]);
+});
+
 // These checks read words. After a rewording they would find nothing, and pass.
 describe('a timeline that was made wrong', () => {
   it('is found to hide a crash', () => {

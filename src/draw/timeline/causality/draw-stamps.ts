@@ -118,7 +118,10 @@ export function drawOmissions(
       previous !== undefined &&
       (protocol.logicalClock ? previous !== before?.event : !before || trace.at(previous) > trace.at(before.event));
     const lacksMessage = eventsAtSpot(trace, stamp.event).some((id) => trace.kind(id) === 'receive' && !isDrawn(id));
-    if (!isSkipping && !lacksMessage) return [];
+    const skipsMessage =
+      before?.isExact &&
+      eventsAtSpot(trace, before.event).some((id) => id > before.event && trace.kind(id) === 'receive');
+    if (!isSkipping && !lacksMessage && !skipsMessage) return [];
     const right = stamp.x - stamp.width / 2;
     const width = Math.min(right - (before ? before.x + before.width / 2 : 0), OMISSION);
     const x = right - width / 2;

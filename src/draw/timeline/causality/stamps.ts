@@ -23,12 +23,17 @@ import { arrowEnds } from '../messages/arrow-ends.ts';
 import { eventsAtSpot, firstFrom, spotOf } from '../messages/endings.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 
-export interface PlacedStamp {
+interface Counted {
   readonly event: EventId;
+  readonly text: string;
+  /** It is the timestamp of this very event, and leaves out what the process does later at the same instant. */
+  readonly isExact?: boolean;
+}
+
+export interface PlacedStamp extends Counted {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly text: string;
 }
 
 /** The message that a stamp's event received, from edge to edge of the stamps. */
@@ -91,11 +96,6 @@ export function stampFont(size: number): Font {
   return { family: 'values', weight: 650, size };
 }
 
-interface Counted {
-  readonly event: EventId;
-  readonly text: string;
-}
-
 function countedEvents({ trace, scale, reached, kind, own, events, first = [] }: ClockInput): readonly Counted[] {
   const view = shown(scale);
   const start = firstFrom(trace, view.from);
@@ -105,7 +105,7 @@ function countedEvents({ trace, scale, reached, kind, own, events, first = [] }:
   );
   const exact = (event: EventId) => {
     const reading = first.includes(event) && !own ? readClock(trace, event, kind, own) : undefined;
-    return reading && { event, text: clockText(reading.value) };
+    return reading && { event, text: clockText(reading.value), isExact: true };
   };
   return [...group(wanted, (id) => spotOf(trace, id)).values()].flatMap(
     ([event = 0]) => exact(event) ?? stampAtSpot(trace, event, kind, own) ?? [],
@@ -134,12 +134,12 @@ export function stampWidth(words: string): number {
 /** Skips any stamp that would cover an earlier one of the list. */
 function placed(input: ClockInput, counted: readonly Counted[], size: number): readonly PlacedStamp[] {
   const stamps: PlacedStamp[] = [];
-  for (const { event, text } of counted) {
-    const width = stampWidth(text) * size;
-    const point = pointOf(input, event);
+  for (const stamp of counted) {
+    const width = stampWidth(stamp.text) * size;
+    const point = pointOf(input, stamp.event);
     const x = clamp(point.x, width / 2 + 1, input.scale.width - width / 2 - 1);
     const isCovered = stamps.some((one) => one.y === point.y && Math.abs(one.x - x) < (one.width + width) / 2 + 2);
-    if (!isCovered) stamps.push({ event, x, y: point.y, width, text });
+    if (!isCovered) stamps.push({ ...stamp, x, y: point.y, width });
   }
   return stamps.sort((a, b) => a.event - b.event);
 }
