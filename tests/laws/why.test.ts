@@ -100,6 +100,12 @@ it.each(LAWS)('the pattern $pattern matches the reasons for its examples', ({ pa
     expect(checkedReasons(runText(text)), text).toContainEqual(expect.stringMatching(pattern));
 });
 
+it('explains a drift under logical clocks by the timers that it slows', () => {
+  expect(checkedReasons(runText('vector seed=3 duration=2s\n@440ms drift S3 ppm=-500000'))).toContain(
+    'The clock of S3 only drives its timers, which now run slower.',
+  );
+});
+
 it.each(protocols)('gives true reasons for random clicks on $id', ({ id, tolerance }) => {
   for (let number = 0; number < sampled(casesPerProtocol(tolerance ? 6 : 2)); number += 1)
     checkedReasons(clickedRun(id, number));

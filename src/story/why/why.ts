@@ -80,7 +80,8 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
       yield ifHarmless(strings.diskIsStillEmpty(fault.process));
   } else if (fault.kind === 'skew' || fault.kind === 'drift') {
     yield tolerance?.ofClock?.(fault, ended);
-    if (protocol.logicalClock) yield strings.countsEvents;
+    // A drift changes how often a process acts, and so what its logical clock counts.
+    if (protocol.logicalClock && fault.kind === 'skew') yield strings.countsEvents;
     if (!protocol.readsClock) yield timersOnly(fault);
   } else {
     const [send, ...more] = sends;
