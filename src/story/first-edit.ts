@@ -1,9 +1,9 @@
 /** Finds the time up to which an edited run is still the prepared one. */
 
 import { isSame } from '../core/base/is-same.ts';
-import type { Scenario, TrueTime } from '../core/model/scenario.ts';
+import type { Scenario, TrueTime, Written } from '../core/model/scenario.ts';
 import { sameGlobalFields } from '../core/sim/engine/difference.ts';
-import { type Line, timesOf, without, withTimes } from '../core/sim/staging/lines.ts';
+import { type Line, tickAfter, timesOf, without, withTimes } from '../core/sim/staging/lines.ts';
 import { writtenOf } from '../core/sim/staging/written.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -26,7 +26,11 @@ export function firstEditAt(scenario: Scenario, forms: readonly Scenario[]): Tru
     unpaired.delete(peer);
     if (forms.some((form) => isSame(writtenOf(linesIn(form)[index] ?? line), writtenOf(peer)))) return NEVER;
     const [end = NEVER, preparedEnd = NEVER] = [timesOf(peer)[1], timesOf(line)[1]];
-    return end === preparedEnd ? NEVER : Math.min(end, preparedEnd);
+    if (end === preparedEnd) return NEVER;
+    const shorter = Math.min(end, preparedEnd);
+    // Regular requests first differ at the one that only the longer line makes.
+    const isRegular = 'when' in line && scenario.model.arrivals !== 'random';
+    return isRegular && 'every' in line.when ? tickAfter(line.when, shorter) : shorter;
   });
   return Math.min(...times, ...[...unpaired.keys()].map((line) => timesOf(line)[0]));
 }
@@ -35,10 +39,17 @@ export function linesIn({ faults, workload }: Scenario): readonly Line[] {
   return [...faults, ...workload];
 }
 
-/** The line as it is written, but without its end, and without the sides that new clients were given. */
+/** The line as it is written, but without the sides that new clients were given. */
+export function withoutClients(one: Line, newClients: readonly string[]): Written<Line> {
+  const written = writtenOf(one);
+  const { line } = written;
+  if (!('groups' in line)) return written;
+  const groups = line.groups.map((group) => group.filter((id) => !newClients.includes(id)));
+  return { ...written, line: { ...line, groups } };
+}
+
+/** The same, but also without its end. */
 function startOf(one: Line, newClients: readonly string[]): unknown {
-  const { line, condition } = writtenOf(one);
-  const start = withTimes(without(line, 'ends'), [timesOf(line)[0], undefined]);
-  const groups = 'groups' in line && line.groups.map((group) => group.filter((id) => !newClients.includes(id)));
-  return { ...start, groups, condition };
+  const { line, condition } = withoutClients(one, newClients);
+  return { ...withTimes(without(line, 'ends'), [timesOf(line)[0], undefined]), condition };
 }

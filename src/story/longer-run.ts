@@ -5,6 +5,7 @@ import { MAX_DURATION } from '../core/scenario/limits.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { editWritten } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { tickAfter } from '../core/sim/staging/lines.ts';
 import { isUnresolved } from '../core/sim/staging/written.ts';
 import { extraRun } from './extra-run.ts';
 
@@ -28,12 +29,11 @@ function withMoreWork(scenario: Scenario, duration: Micros, at: TrueTime): Scena
   const workload = scenario.workload.flatMap((request): Request[] => {
     const { when } = request;
     if ('at' in when || isUnresolved(request) || !runsToEnd(scenario, request, when.until)) return [request];
-    const tickAfter = (time: TrueTime) => when.from + (Math.floor((time - when.from) / when.every) + 1) * when.every;
-    const from = tickAfter(Math.max(when.until, at));
+    const from = tickAfter(when, Math.max(when.until, at));
     const rest = Math.min(scenario.duration - when.until, Math.round((duration - at) / 3000) * 1000);
     const until = Math.max(duration - Math.max(rest, 0), when.until, from);
     if (from >= duration) return [request];
-    const keepsPast = scenario.model.arrivals === 'random' ? when.until >= at : from === tickAfter(when.until);
+    const keepsPast = scenario.model.arrivals === 'random' ? when.until >= at : from === tickAfter(when, when.until);
     if (keepsPast) return [{ ...request, when: { ...when, until } }];
     return [request, { ...request, when: { ...when, from, until: until > from ? until : duration } }];
   });

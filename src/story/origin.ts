@@ -13,8 +13,8 @@ import type { GalleryRun, GalleryTry } from '../core/sim/protocol/presentation.t
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { Line } from '../core/sim/staging/lines.ts';
 import { without } from '../core/sim/staging/lines.ts';
-import { hasStaged, isSameLine, writtenOf } from '../core/sim/staging/written.ts';
-import { firstEditAt, linesIn } from './first-edit.ts';
+import { hasStaged, writtenOf } from '../core/sim/staging/written.ts';
+import { firstEditAt, linesIn, withoutClients } from './first-edit.ts';
 
 export interface Origin {
   readonly gallery: GalleryRun | undefined;
@@ -53,8 +53,9 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   const keyTimes = [gallery, ...(isEdited ? gallery.tries : [])].flatMap((one) =>
     one.keyAt !== undefined && one.keyAt < firstEditAt(scenario, formsOf(one, gallery, protocol)) ? one.keyAt : [],
   );
-  const lines = forms.flatMap(linesIn);
-  const isOwn = (line: Line) => !lines.some((one) => isSameLine(one, line));
+  const lines = forms.flatMap(linesIn).map(writtenOf);
+  const newClients = scenario.clients.filter((id) => !original.clients.includes(id));
+  const isOwn = (line: Line) => !lines.some((one) => isSame(one, withoutClients(line, newClients)));
   const ownFaults = scenario.faults.flatMap((fault, index) => (isOwn(fault) ? [index] : []));
   const ownRequests = scenario.workload.filter((request) => 'at' in request.when && isOwn(request));
   return {

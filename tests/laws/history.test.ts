@@ -6,6 +6,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, rewind, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { setCast } from '../../src/store/cast-edits.ts';
 import { lengthened } from '../../src/story/longer-run.ts';
 import { historyOf, historyUpTo } from '../../src/story/moments/history.ts';
 import { allMoments, sentencesIn } from '../../src/story/moments/moments.ts';
@@ -66,6 +67,24 @@ it.each(labProtocols)('edits of a run of $id change no earlier row, and a link h
     const reloaded = runToEnd(scenarioOf(text).scenario, { ...run.protocol });
     expect(rowsBefore(reloaded, Infinity), text).toEqual(rowsBefore(run, Infinity));
   }
+});
+
+it('a new client, which joins a side of a prepared partition, changes no earlier row', () => {
+  const { scenario, protocol } = galleryRun('primary-backup/split-brain');
+  const early = { ...scenario, faults: [...scenario.faults, { kind: 'pause', process: 'S3', at: 0, until: 1000 }] };
+  const larger = setCast({ ...scenario, clients: [...scenario.clients, 'C3'] }, protocol)(early);
+  const [run, next] = [early, larger].map((one) => runToEnd(normalScenario(one, protocol).value, protocol));
+  expect(next.scenario.faults[0].groups.flat()).toContain('C3');
+  expect(originOf(next).ownFaults).toEqual([1]);
+  expect(rowsBefore(next, Infinity)).toEqual(rowsBefore(run, Infinity));
+});
+
+it('more of a repeated request changes no row before the first new one', () => {
+  const run = galleryRun('multi-paxos/stable-leader');
+  const longer = normalScenario(lengthened(run.scenario, 1_200_000, 611_000), run.protocol).value;
+  const next = runToEnd(longer, run.protocol);
+  expect(originOf(next).firstEditAt).toBe(700_000);
+  expect(rowsBefore(next, 700_000)).toEqual(rowsBefore(run, 700_000));
 });
 
 it.each(protocols)('an edit after the key of a try of $id changes no earlier row', (protocol) => {

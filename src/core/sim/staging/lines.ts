@@ -1,6 +1,6 @@
 /** The parts that faults and requests have in common: their times, and the processes that they name. */
 
-import type { Fault, ProcessId, Request, TrueTime } from '../../model/scenario.ts';
+import type { Fault, Micros, ProcessId, Request, TrueTime } from '../../model/scenario.ts';
 
 export type Line = Fault | Request;
 export type Times = readonly [at: TrueTime, until: TrueTime | undefined];
@@ -8,6 +8,14 @@ export type Times = readonly [at: TrueTime, until: TrueTime | undefined];
 export function timesOf(line: Line): Times {
   if ('kind' in line) return [line.at, 'until' in line ? line.until : undefined];
   return 'at' in line.when ? [line.when.at, undefined] : [line.when.from, line.when.until];
+}
+
+/** The first time after `time` at which a regular request comes, if it goes on for so long. */
+export function tickAfter(
+  { from, every }: { readonly from: TrueTime; readonly every: Micros },
+  time: TrueTime,
+): TrueTime {
+  return from + (Math.floor((time - from) / every) + 1) * every;
 }
 
 export function withTimes<One extends Line>(line: One, [at, until]: Times): One {
