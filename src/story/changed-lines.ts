@@ -10,7 +10,7 @@ import { requestText } from '../core/model/trace/operation-text.ts';
 import { aimedAt } from '../core/sim/engine/script.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { type Line, processesIn, timesOf, without } from '../core/sim/staging/lines.ts';
-import { dueOf, hitsMany, isSameLine, isUnresolved, writtenOf } from '../core/sim/staging/written.ts';
+import { dueOf, hitsMany, isSameLine, isUnresolved, writtenOf, writtenWithout } from '../core/sim/staging/written.ts';
 import { faultLabels } from './faults/fault-label.ts';
 import { type PlacedMark, placedMarks } from './marks/placed-marks.ts';
 import { withNames } from './names.ts';
@@ -76,12 +76,14 @@ export function displacedLines(
 }
 
 function displaced(line: Line, before: Simulation, after: Simulation): readonly Change[] {
+  const newcomers = castOf(after.scenario).filter((id) => !castOf(before.scenario).includes(id));
   // Lines that are written alike keep their order.
-  const twinsIn = ({ scenario }: Run) => linesOf(scenario).filter((one) => isSameLine(one, line));
+  const twinsIn = ({ scenario }: Run) =>
+    linesOf(scenario).filter((one) => one === line || isSame(writtenWithout(one, newcomers), writtenOf(line)));
   const twin = twinsIn(after).at(twinsIn(before).indexOf(line) - twinsIn(before).length);
   const old = placeOf(before, line);
   if (twin === undefined || old === undefined) return [];
-  const now = placeOf(after, twin);
+  const now = placeOf(after, twin, newcomers);
   const text = now === undefined || (now.isMoot && !old.isMoot) ? strings.hasNoTarget(old.label) : tellMove(old, now);
   return text === undefined ? [] : [{ line, text }];
 }
@@ -93,11 +95,12 @@ function tellMove(old: Place, now: Place): string | undefined {
   return now.until === undefined ? strings.neverEnds(old.label) : strings.nowEnds(old.label, timeText(now.until));
 }
 
-/** undefined: it has no time or no target in this run. */
-function placeOf(run: Simulation, line: Line): Place | undefined {
+/** undefined: it has no time or no target in this run. That `newcomers` join a partition is no change of its target. */
+function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = []): Place | undefined {
   if (isUnresolved(line)) return undefined;
   const [at, until] = timesOf(line);
-  const place = { at, until, target: processesIn(line), label: labelOf(run, line) };
+  const target = processesIn(line).filter((id) => !newcomers.includes(id));
+  const place = { at, until, target, label: labelOf(run, line) };
   if (!('kind' in line)) return place;
   const { trace, scenario } = run;
   const index = scenario.faults.indexOf(line);

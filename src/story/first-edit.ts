@@ -1,10 +1,10 @@
 /** Finds the time up to which an edited run is still the prepared one. */
 
 import { isSame } from '../core/base/is-same.ts';
-import type { Scenario, TrueTime, Written } from '../core/model/scenario.ts';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
 import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import { type Line, tickAfter, timesOf, without, withTimes } from '../core/sim/staging/lines.ts';
-import { writtenOf } from '../core/sim/staging/written.ts';
+import { writtenOf, writtenWithout } from '../core/sim/staging/written.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -39,17 +39,8 @@ export function linesIn({ faults, workload }: Scenario): readonly Line[] {
   return [...faults, ...workload];
 }
 
-/** The line as it is written, but without the sides that new clients were given. */
-export function withoutClients(one: Line, newClients: readonly string[]): Written<Line> {
-  const written = writtenOf(one);
-  const { line } = written;
-  if (!('groups' in line)) return written;
-  const groups = line.groups.map((group) => group.filter((id) => !newClients.includes(id)));
-  return { ...written, line: { ...line, groups } };
-}
-
-/** The same, but also without its end. */
+/** The line as it is written, but without its end, and without the sides that new clients were given. */
 function startOf(one: Line, newClients: readonly string[]): unknown {
-  const { line, condition } = withoutClients(one, newClients);
+  const { line, condition } = writtenWithout(one, newClients);
   return { ...withTimes(without(line, 'ends'), [timesOf(line)[0], undefined]), condition };
 }

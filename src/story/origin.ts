@@ -13,8 +13,8 @@ import type { GalleryRun, GalleryTry } from '../core/sim/protocol/presentation.t
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { Line } from '../core/sim/staging/lines.ts';
 import { without } from '../core/sim/staging/lines.ts';
-import { hasStaged, writtenOf } from '../core/sim/staging/written.ts';
-import { firstEditAt, linesIn, withoutClients } from './first-edit.ts';
+import { hasStaged, writtenOf, writtenWithout } from '../core/sim/staging/written.ts';
+import { firstEditAt, linesIn } from './first-edit.ts';
 
 export interface Origin {
   readonly gallery: GalleryRun | undefined;
@@ -55,7 +55,7 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   );
   const lines = forms.flatMap(linesIn).map(writtenOf);
   const newClients = scenario.clients.filter((id) => !original.clients.includes(id));
-  const isOwn = (line: Line) => !lines.some((one) => isSame(one, withoutClients(line, newClients)));
+  const isOwn = (line: Line) => !lines.some((one) => isSame(one, writtenWithout(line, newClients)));
   const ownFaults = scenario.faults.flatMap((fault, index) => (isOwn(fault) ? [index] : []));
   const ownRequests = scenario.workload.filter((request) => 'at' in request.when && isOwn(request));
   return {

@@ -46,6 +46,15 @@ it('says nothing of a new client that joins a side, or of the fault that is edit
   expect(told(removeFault(0))).toEqual([]);
 });
 
+it('names a partition that new servers join, if it then begins at another time', () => {
+  const { told, protocol, run, faults } = opened('when "12th send AppendEntries" partition S4,S5/S1,S2,S3,C1');
+  const processes = [...run().scenario.processes, 'S6', 'S7'];
+  expect(told(setCast({ processes, clients: ['C1'] }, protocol))).toEqual([
+    expect.stringMatching(/^“Partition: S4, S5 \| S1, S2, S3, C1” has moved from /),
+  ]);
+  expect(faults()).toEqual([expect.stringContaining('S6,S7')]);
+});
+
 it('names a fault that has another target, another time, or no target', () => {
   expect(opened('@1s pause leader').told(earlyCrash)).toEqual([
     expect.stringMatching(/^“S4 is paused” is now “S[1235] is paused”, at 1\.000 s\.$/),

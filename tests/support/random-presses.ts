@@ -34,12 +34,13 @@ export async function loadPresses() {
     app.takeOffer(offer);
     return { adds: offer.fault, ends: offer.fault === undefined };
   };
+  const takeAny = (offers, pick) => (offers.length > 0 ? take(pick(offers)) : undefined);
   const processes = () => app.editPoint().world.processes;
 
   /** Each says what it means to do: the fault that it `adds`, the lines that it `moves`, or that it `ends` faults. */
   const presses = {
     fault: (pick) => take(pick(app.usualFaultOffers(app.editPoint(), pick(processes())))),
-    rareFault: (pick) => take(pick(app.processFaults(app.editPoint(), pick(processes())))),
+    rareFault: (pick) => takeAny(app.processFaults(app.editPoint(), pick(processes())), pick),
     cut: (pick) => {
       const [from, ...others] = run().scenario.processes;
       return others.length > 0 ? take(app.cutOffer(app.editPoint(), from, pick(others))) : undefined;
@@ -58,18 +59,12 @@ export async function loadPresses() {
       const actions = run().protocol.controls?.actions ?? [];
       if (actions.length > 0) app.pressAction(pick(actions));
     },
-    request: (pick) => {
-      const offers = app.processRequests(app.editPoint(), pick(processes()));
-      if (offers.length > 0) take(pick(offers));
-    },
+    request: (pick) => void takeAny(app.processRequests(app.editPoint(), pick(processes())), pick),
     setting: (pick) => {
       const delay = pick([2000, 9000, 25_000]);
       session.edit(pick([app.setSeed(pick([2, 3, 5, 8])), app.setNetwork({ delay: [delay, 2 * delay] })]), 'Setting');
     },
-    servers: (pick) => {
-      const offers = app.castOffers(run()).flat();
-      if (offers.length > 0) take(pick(offers));
-    },
+    servers: (pick) => void takeAny(app.castOffers(run()).flat(), pick),
     drag: (pick) => {
       const { faults, duration } = run().scenario;
       const movable = faults.filter((one) => app.hasBegun(one) && !('message' in one));

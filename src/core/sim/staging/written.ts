@@ -1,7 +1,7 @@
 /** Converts between a line as it was written and the plain line that stands for it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../../base/is-same.ts';
-import type { ConditionMet, Scenario, Staging, TrueTime, Written } from '../../model/scenario.ts';
+import type { ConditionMet, ProcessId, Scenario, Staging, TrueTime, Written } from '../../model/scenario.ts';
 import { ordinalIn } from '../selection/selection.ts';
 import {
   endingOf,
@@ -83,6 +83,15 @@ export function withoutIt<One extends Line>(line: One, met: ConditionMet | undef
   const named = (word: string) => (word === IT && met?.it) || word;
   const messages = messagesIn(line);
   return { ...withProcesses(line, named), ...(messages && { message: withPlaces(messages, named) }) };
+}
+
+/** The line as it was written before `newcomers` were given their sides in a partition. */
+export function writtenWithout(one: Line, newcomers: readonly ProcessId[]): Written<Line> {
+  const written = writtenOf(one);
+  const { line } = written;
+  if (!('groups' in line)) return written;
+  const groups = line.groups.map((group) => group.filter((id) => !newcomers.includes(id)));
+  return { ...written, line: { ...line, groups } };
 }
 
 /** Whether two lines say the same, however far each is resolved. */
