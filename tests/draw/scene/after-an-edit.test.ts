@@ -149,6 +149,18 @@ describe('a partition', () => {
   });
 });
 
+it('keeps the outer lane of a detour around logs inside a phone’s picture', () => {
+  const run = runText(`primary-backup duration=1.7s
+title "The primary copies each write to its backups"
+network delay=20ms
+@50ms..1.25s every=300ms C1 write x
+@71ms..251ms cut S1->S3
+@876ms pause S1`);
+  const picture = pageScene(run, 1_220_000, SIZES.phone);
+  expect(wordsOf(picture)).toContain('no heartbeat');
+  expect(editedPictureDefects(picture, picture.input.moment)).toEqual([]);
+});
+
 it('a user’s fault is told in place of a figure’s own caption', () => {
   const run = withLines('timeouts/slow-spell', '@30ms pause C1');
   const { input } = pictureAt(run, 30, run.protocol.gallery.find(({ path }) => path === 'slow-spell').view);

@@ -1,6 +1,6 @@
 /** Assigns the focus arrows to parallel lanes between cards. */
 
-import type { Point } from '../../../core/base/geometry.ts';
+import type { Box, Point } from '../../../core/base/geometry.ts';
 import { nearestIn, padded } from '../../../core/base/geometry.ts';
 import { trackOf } from '../../track.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
@@ -37,8 +37,9 @@ export function alongRoutes(arrows: readonly FocusArrow[], board: Board): readon
     const offset = offsetOf(lanes.indexOf(laneOf(arrow)), lanes.length, route);
     const points =
       lines.get(laneOf(arrow)) ??
-      fromCardToCard(trackOf(route, from, from === route.a ? offset : -offset), from, to, board).map((point) =>
-        nearestIn(padded(board.frame, -EDGE), point),
+      keptInside(
+        board.frame,
+        fromCardToCard(trackOf(route, from, from === route.a ? offset : -offset), from, to, board),
       );
     lines.set(laneOf(arrow), points);
     return [{ ...arrow, points }];
@@ -47,6 +48,10 @@ export function alongRoutes(arrows: readonly FocusArrow[], board: Board): readon
 
 /** The outer lane of a detour keeps this far inside the frame. */
 const EDGE = 2;
+
+export function keptInside(frame: Box, points: readonly Point[]): readonly Point[] {
+  return points.map((point) => nearestIn(padded(frame, -EDGE), point));
+}
 
 /** The distance between spread lines at which a label fits between them, and their distance from a card's corner. */
 const SPREAD = { horizontal: 50, vertical: 160, inset: 8, least: 21 };

@@ -3,6 +3,7 @@
 import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { trackOf } from '../../track.ts';
+import { keptInside } from '../elements/lanes.ts';
 import { freeRoute } from '../layout/free-route.ts';
 import { columnX, type LogsLayout } from './layout.ts';
 
@@ -80,7 +81,7 @@ function routeFreely(
   const x = clamp(centreOf(start).x - end.height / 2, end.x, end.x + end.width - end.height);
   const obstacles = logs.includes(to) ? new Map(boxes).set(to, { ...end, x, width: end.height }) : boxes;
   const route = freeRoute({ a: from, b: to, words: 0, hasPointer: false }, obstacles, frame);
-  return route && trackOf(route, from, 2 * lane).points;
+  return route && keptInside(frame, trackOf(route, from, 2 * lane).points);
 }
 
 function routeDown(x: number, { start, end, lane }: Ends): readonly Point[] {
