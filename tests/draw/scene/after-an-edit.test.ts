@@ -161,6 +161,22 @@ network delay=20ms
   expect(editedPictureDefects(picture, picture.input.moment)).toEqual([]);
 });
 
+it('does not shift a one-way cut towards the label of an arrow', () => {
+  const run = runText(`craq clients=3 duration=3.1s
+title "A server accepts an update of an old epoch"
+@300ms..2.749s every=60ms C1 write x
+@310ms..2.749s every=60ms C2 write y
+@320ms..2.749s every=60ms C3 read x
+@1s..2s cut S1-M1
+@1s..2s cut C1-M1
+@1.406s cut S3->M1
+@2.047396s drop S1-S2.50
+break accept-stale-epoch`);
+  const picture = pageScene(run, 1_756_066, SIZES.phone);
+  expect(wordsOf(picture)).toContain('y=25 done');
+  expect(editedPictureDefects(picture, picture.input.moment)).toEqual([]);
+});
+
 it('a user’s fault is told in place of a figure’s own caption', () => {
   const run = withLines('timeouts/slow-spell', '@30ms pause C1');
   const { input } = pictureAt(run, 30, run.protocol.gallery.find(({ path }) => path === 'slow-spell').view);

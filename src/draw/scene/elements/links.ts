@@ -150,7 +150,7 @@ function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): Label
     return { shapes, way: trackThrough(lost.points), cross: lost.cross && centreOf(lost.cross), others };
   }
   if (oneWay === undefined) return { shapes, way: track, others: focus.filter((one) => !onLink.includes(one)) };
-  const way = besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied);
+  const way = besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied, focus);
   const cross = pointOn(way, CROSS.share);
   occupied.labels.push(boxAt(cross, CROSS));
   return {
@@ -180,14 +180,22 @@ function labelPlaces(size: Size, { way, cross, others }: LabelTarget): readonly 
     .sort((a, b) => gapOf(a) - gapOf(b));
 }
 
-/** Shifts a link sideways until its cross is clear of the arrows, which may pass in the other direction. */
-function besideArrows(points: readonly Point[], occupied: Occupied): Track {
+/**
+ * Shifts a link sideways until its cross is clear of the arrows, which may pass in the other direction. It must not
+ * come so near to an arrow's label that the label seems to be its own.
+ */
+function besideArrows(points: readonly Point[], occupied: Occupied, focus: readonly DrawnFocus[]): Track {
   const track = trackThrough(points);
   const shifted = [0, -15, 15, -26, 26].map((by) => {
     const aside = asideOf(pointOn(track, 0), pointOn(track, 1), by);
     return trackThrough(points.map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y })));
   });
-  return shifted.find((one) => isFree(boxAt(pointOn(one, CROSS.share), CROSS), occupied)) ?? track;
+  const takesLabel = (one: Track) =>
+    focus.some(({ shapes, box, points: own }) => {
+      const gapTo = (way: Track) => distanceToTrack(centreOf(box), way);
+      return shapes.length > 0 && gapTo(one) < Math.min(gapTo(track), gapTo(trackThrough(own)));
+    });
+  return shifted.find((one) => isFree(boxAt(pointOn(one, CROSS.share), CROSS), occupied) && !takesLabel(one)) ?? track;
 }
 
 /** The direction that is cut, if the other one works. */
