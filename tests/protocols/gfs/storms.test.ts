@@ -36,7 +36,11 @@ it('keeps every returned offset on all current replicas, and works again after t
     const text = storm(seed);
     const run = runText(text);
     expect(brokenClaims(run), text).toEqual([]);
-    const latest = Number(steps(run, 'grant').at(-1)?.detail.version ?? 0);
+    // A restarted master adopts a version that it had sent out, although it never granted a lease for it.
+    const latest = Math.max(
+      0,
+      ...['grant', 'adopt'].flatMap((name) => steps(run, name).map(({ detail }) => detail.version)),
+    );
     const current = replicasOf(run).filter(({ version }) => version >= latest);
     if (current.length === 0) expect(text).toContain('wipe');
     const appended = steps(run, 'appended').map(({ detail }) => detail);
