@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { stripVTControlCharacters } from 'node:util';
 import { FAILING } from './failure-reporter.mjs';
 
 const REPORTS = resolve('node_modules/.cache/lightcone/reports');
@@ -110,7 +111,8 @@ async function run({ title, argv: [program, ...args], env, count }) {
   const counts = { ...NOTHING, ...(count && countReport(title, count)) };
   // A part can fail without a failed test: by a type error, a file that does not load, or a crash.
   const failed = Math.max(counts.failed, status === 0 ? 0 : 1);
-  if (failed + counts.flaky > 0) print(`\n── ${title} (exit ${status})\n${output.replace(/[·-]{4,}/g, '').trim()}\n`);
+  const withoutDots = stripVTControlCharacters(output).replace(/[·-]{4,}/g, '');
+  if (failed + counts.flaky > 0) print(`\n── ${title} (exit ${status})\n${withoutDots.trim()}\n`);
   const line = lineOf(failed > 0 ? 'FAILED' : 'ok', `${counts.passed + counts.flaky + counts.failed} tests`);
   print(line);
   return { ...counts, failed, line };
