@@ -11,7 +11,7 @@ import { lengthened } from '../../src/story/longer-run.ts';
 import { historyOf, historyUpTo } from '../../src/story/moments/history.ts';
 import { allMoments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
-import { galleryRun } from '../support/gallery-run.ts';
+import { galleryRun, runText } from '../support/gallery-run.ts';
 import { withRandomEdit } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
@@ -76,6 +76,16 @@ it('a new client, which joins a side of a prepared partition, changes no earlier
   const [run, next] = [early, larger].map((one) => runToEnd(normalScenario(one, protocol).value, protocol));
   expect(next.scenario.faults[0].groups.flat()).toContain('C3');
   expect(originOf(next).ownFaults).toEqual([1]);
+  expect(rowsBefore(next, Infinity)).toEqual(rowsBefore(run, Infinity));
+});
+
+it('a new client is not named among those that stay cut off, before its first request', () => {
+  const [run, next] = ['C2', 'C2,C3'].map((clients, index) =>
+    runText(
+      `lww clients=${index + 2} duration=1s\n@100ms C1 write x=1\n@200ms C2 write x=2\n@400ms partition S1,C1/S2,S3,${clients}\n@400ms..600ms cut S1-S2`,
+    ),
+  );
+  expect(rowsBefore(run, Infinity)).toContainEqual(expect.stringContaining('cut off from S2, S3 and C2.'));
   expect(rowsBefore(next, Infinity)).toEqual(rowsBefore(run, Infinity));
 });
 

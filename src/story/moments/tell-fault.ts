@@ -237,7 +237,12 @@ function ofProcess(run: Simulation, { event, phase }: FaultOccurrence, process: 
 function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: Words): FaultWords {
   const { lanes } = run.trace;
   const world = passingWorld(run, run.trace.at(event));
-  const rest = tellSides(world);
+  const present = presentIn(run, lanes, event);
+  const rest = tellSides({
+    ...world,
+    processes: world.processes.filter(({ id }) => present.includes(id)),
+    links: world.links.filter(({ from, to }) => present.includes(from) && present.includes(to)),
+  });
   const staysCut = (link: number) =>
     isCut(world, lanes[Math.floor(link / lanes.length)] ?? '', lanes[link % lanes.length] ?? '');
   const links = linksCutBy(fault, lanes);
