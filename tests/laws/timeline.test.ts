@@ -122,6 +122,31 @@ it('puts dots after the timestamp of a resume, if a message that waited arrives 
   expect(misleading(timelineOf(run, { at: 2_401_000, clocks: 'vector' }))).toEqual([]);
 });
 
+it('leaves out the background of words that give way to a cross', () => {
+  const run = runText(`smr duration=3.8s
+title "The sequencer crashes"
+network delay=5..15ms
+@200ms..3.313s every=200ms C1 append x=a
+@290ms..2.2s every=200ms C2 append y=b
+@2.49s..3.313s every=200ms C2 append y=b
+@800ms..1.6s crash S1
+@2.34s..2.79s crash C1
+@2.34s..2.53s crash S3`);
+  expect(misleading(timelineOf(run, { at: 3_800_000, standsAlone: true }))).toEqual([]);
+});
+
+it('does not fold the lane of a process that only sends a drawn message', () => {
+  const run = runText(`dvv processes=2 clients=3 seed=3 duration=2s
+title "One vector for all values keeps old ones"
+network delay=10..20ms
+@200ms C1 write x=a
+@500ms C3 write x=b
+@800ms C1 write x=c
+@815ms drift C1 ppm=1000000
+break replica-vectors`);
+  expect(untrue(run, 516_215, timelineOf(run, { at: 516_215, standsAlone: true }))).toEqual([]);
+});
+
 // These checks read words. After a rewording they would find nothing, and pass.
 describe('a timeline that was made wrong', () => {
   it('is found to hide a crash', () => {

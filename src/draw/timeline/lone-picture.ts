@@ -155,7 +155,7 @@ export function bystanders(
 ): readonly number[] {
   const busy = new Set([
     ...events.map((id) => trace.lane(id)),
-    ...flights.map(({ send }) => trace.to(send)),
+    ...flights.flatMap(({ send }) => [trace.from(send), trace.to(send)]),
     ...values.filter(({ note, items }) => note !== '' || items[0]?.column).map(({ lane }) => lane),
   ]);
   const touched = [

@@ -214,11 +214,11 @@ function drawFixed(input: AnnotationInput, clocks: PlacedStamps, taken: Occupied
   const stamps = clocks.stamps.map((stamp) => boxAt(stamp, { width: stamp.width, height: clocks.height }));
   const bars = periods ? drawPeriods(input, periods) : [];
   const cuts = protocol.cut ? drawCuts({ ...input, spec: protocol.cut }) : { shapes: [], labels: [] };
-  const isSeen = (one: Shape) => one.kind !== 'text' || !stamps.some((box) => overlaps(box, one.box));
+  const isSeen = (one: Shape) => wordsBox(one).every((words) => !stamps.some((box) => overlaps(box, words)));
   // An operation goes on past its client's crash, but its words give way to the cross.
   const crosses = (spotlight?.crashes ?? []).map((event) => pointOf(input, event));
   const coversCross = (one: Shape) =>
-    one.kind === 'text' && crosses.some((point) => distanceToBox(point, padded(one.box, 1)) === 0);
+    wordsBox(one).some((words) => crosses.some((point) => distanceToBox(point, padded(words, 1)) === 0));
   const operations = drawOperations(
     {
       ...input,
@@ -239,6 +239,12 @@ function drawFixed(input: AnnotationInput, clocks: PlacedStamps, taken: Occupied
     lines: [...operations.filter((one) => !isWords(one)), ...cuts.shapes, ...bars.map(({ shape }) => shape)],
     words,
   };
+}
+
+/** The box of a text, if the shape is that text or its background. So both are kept or left out together. */
+function wordsBox(shape: Shape): readonly Box[] {
+  if (shape.kind === 'text') return [shape.box];
+  return shape.kind === 'rect' && shape.label !== undefined ? [padded(shape.box, -1)] : [];
 }
 
 function isWords(shape: Shape): boolean {
