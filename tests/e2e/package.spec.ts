@@ -112,7 +112,8 @@ async function useIt(project: string, command: string, page: Page): Promise<void
   const echo = ['-w', 'echo', '--bin', resolve('tests/analysis/programs/js/echo.mjs'), '--node-count=1', '--rate=100'];
   const tester = spawn(command, ['test', ...echo, '--time-limit=0.1', '--out=my.tape', '--open', '--port=0'], {
     cwd: project,
-    env: { ...process.env, BROWSER: 'none' },
+    // Playwright sets FORCE_COLOR. Beside a user's NO_COLOR, Node's warning about that would be the first line.
+    env: { ...process.env, BROWSER: 'none', FORCE_COLOR: undefined },
   });
   try {
     const [[result], [line]] = await Promise.all([once(tester.stdout, 'data'), once(tester.stderr, 'data')]);

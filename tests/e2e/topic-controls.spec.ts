@@ -51,7 +51,8 @@ test('a double click is one press, which waits for a leader in view and can be t
 });
 
 test('time goes on under the row of a process, and Play is offered under a panel', async ({ page }) => {
-  await page.goto('./#/raft/one-write~t=600');
+  // The run must not reach its end meanwhile, even on a busy machine.
+  await page.goto('./#v1/raft_seed=42_duration=20s;@400ms..20s_every=200ms_C1_write_x~t=600');
   await known(page);
   await button(page, 'Play').click();
   await onStage(page, 'S2').click();
