@@ -95,7 +95,7 @@ function tellMove(old: Place, now: Place): string | undefined {
   return now.until === undefined ? strings.neverEnds(old.label) : strings.nowEnds(old.label, timeText(now.until));
 }
 
-/** undefined: it has no time or no target in this run. That `newcomers` join a partition is no change of its target. */
+/** undefined: it has no time or no target in this run. The target leaves out `newcomers`, which an edit has added. */
 function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = []): Place | undefined {
   if (isUnresolved(line)) return undefined;
   const [at, until] = timesOf(line);

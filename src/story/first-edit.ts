@@ -28,7 +28,7 @@ export function firstEditAt(scenario: Scenario, forms: readonly Scenario[]): Tru
     const [end = NEVER, preparedEnd = NEVER] = [timesOf(peer)[1], timesOf(line)[1]];
     if (end === preparedEnd) return NEVER;
     const shorter = Math.min(end, preparedEnd);
-    // Regular requests first differ at the one that only the longer line makes.
+    // Two series of regular requests are the same until the longer one makes its first extra request.
     const isRegular = 'when' in line && scenario.model.arrivals !== 'random';
     return isRegular && 'every' in line.when ? tickAfter(line.when, shorter) : shorter;
   });

@@ -89,6 +89,11 @@ it('a new client is not named among those that stay cut off, before its first re
   expect(rowsBefore(next, Infinity)).toEqual(rowsBefore(run, Infinity));
 });
 
+it('the network is not called connected while a client without a request is cut off', () => {
+  const run = runText('lww clients=1 duration=1s\n@100ms isolate C1\n@200ms..600ms partition S1/S2,S3');
+  expect(rowsBefore(run, Infinity).find((row) => row.startsWith('600000'))).toContain('C1 is cut off');
+});
+
 it('more of a repeated request changes no row before the first new one', () => {
   const run = galleryRun('multi-paxos/stable-leader');
   const longer = normalScenario(lengthened(run.scenario, 1_200_000, 611_000), run.protocol).value;

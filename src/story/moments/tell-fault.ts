@@ -238,11 +238,13 @@ function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: W
   const { lanes } = run.trace;
   const world = passingWorld(run, run.trace.at(event));
   const present = presentIn(run, lanes, event);
-  const rest = tellSides({
+  const amongPresent = tellSides({
     ...world,
     processes: world.processes.filter(({ id }) => present.includes(id)),
     links: world.links.filter(({ from, to }) => present.includes(from) && present.includes(to)),
   });
+  // A client without a request is named only if its links are the last that are cut.
+  const rest = amongPresent || tellSides(world);
   const staysCut = (link: number) =>
     isCut(world, lanes[Math.floor(link / lanes.length)] ?? '', lanes[link % lanes.length] ?? '');
   const links = linksCutBy(fault, lanes);

@@ -55,7 +55,7 @@ export function useExcerpt(
   const before = last.current;
   const held = folding && before && isHeld(folding, before, options, isPressed) ? before : undefined;
   const read = held ? undefined : story;
-  // A pair is placed around its first difference, whatever was shown before that was found.
+  // When two runs are compared, `at` is their first difference. The window is placed anew once that is known.
   const isPlaced =
     read && before && isAnchored(read.run, before, options) && (!other || options.at === before.anchor.at);
   const anchor = read && (isPlaced ? before.anchor : anchorOf(read.run, before, options));
