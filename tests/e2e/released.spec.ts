@@ -1,6 +1,6 @@
-/** What 09d3abd2 and 3f937dae left in a browser shows on today's page. The rest of those releases is tested in `tests/released`. */
+/** What the releases since 09d3abd2 left in a browser shows on today's page. The rest is tested in `tests/released`. */
 import { released, releasedPath } from '../released/released.ts';
-import { expect, test } from './lab.ts';
+import { expect, known, test } from './lab.ts';
 
 const file = (name: string) => released(`09d3abd2/${name}`);
 
@@ -46,6 +46,43 @@ test('homework on cuts gives no verdict away, and the collected sheets keep thei
   await restore(page, 'localStorage', '../3f937dae/local-storage.json');
   await page.goto('./#/practice/marks');
   await expect(page.getByRole('row', { name: /Ann Lee/ })).toContainText([/0\.5 of 1/, /1 of 1/]);
+});
+
+test('two links hide who leads next, and drafts and an earlier attempt are where they were left', async ({ page }) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await restore(page, 'localStorage', '../3e5b3e0d/local-storage.json');
+  for (const [name, show] of [
+    ['ask', 'Show the result'],
+    ['hide', 'Skip to the result'],
+  ]) {
+    await page.goto(`./${released(`3e5b3e0d/${name}.link`).trim()}`);
+    await known(page);
+    await expect(page.locator('body')).not.toContainText('leader of term 2');
+    await button(show).click();
+    await expect(page.locator('body')).toContainText(/S3[^.]* leader of term 2/);
+  }
+  const openDraft = async (name: RegExp) => {
+    await page.goto('./#/yours');
+    await page.getByRole('region', { name: 'Unfinished' }).getByRole('link', { name }).click();
+  };
+  const values = () => page.locator('input, textarea').evaluateAll((all) => all.map(({ value }) => value));
+  await openDraft(/^Code/);
+  await expect(page.getByRole('textbox', { name: 'Code' })).toContainText('const one = ;');
+  await openDraft(/^Rule/);
+  await expect.poll(values).toContain('lastIndex >=');
+  await openDraft(/^Scenario text/);
+  await expect.poll(values).toContain('raft\n@1s explode');
+  await openDraft(/^Grading an exercise/);
+  await expect(page.getByRole('main')).toContainText('two leaders at once');
+  await openDraft(/^Answer/);
+  await button('Continue as Student B').click();
+  await expect.poll(values).toContain('1 2');
+  await page.goto('./#/practice/marks');
+  await expect(page.getByRole('row', { name: /Student A/ })).toContainText('1 of 4');
+  await page.goto('./#/lesson/two-phase-commit/all-or-nothing');
+  await button('Start the lesson again').click();
+  await expect(button(/^Open attempt 1/)).toBeVisible();
 });
 
 const { entries, runs } = JSON.parse(file('page-edits.json'));
