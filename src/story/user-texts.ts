@@ -6,7 +6,7 @@ import type { Json, ProcessId, Scenario } from '../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 
 export interface NamedRun {
-  readonly protocol: Pick<ProtocolDefinition, 'names' | 'ownOperations' | 'splitsTexts'>;
+  readonly protocol: Pick<ProtocolDefinition, 'names' | 'englishNames' | 'ownOperations' | 'splitsTexts'>;
   readonly scenario: Pick<Scenario, 'names' | 'processes' | 'clients'> &
     Partial<Pick<Scenario, 'workload' | 'initial' | 'options' | 'faults' | 'rules'>>;
 }

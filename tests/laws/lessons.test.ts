@@ -147,7 +147,7 @@ describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
       const truth = truthOf(question, simulation);
       const wrong = answersTo(question, simulation).filter((given) => given !== truth);
       expect(
-        wrong.filter((given) => !reasonForPress(question, given)),
+        wrong.filter((given) => !reasonForPress(question, given, simulation)),
         place,
       ).toEqual([]);
       const named = (question.wrong ?? []).flatMap(({ text }) => (text === ANY_OTHER ? [] : text.split(', ')));

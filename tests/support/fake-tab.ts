@@ -67,12 +67,16 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
     taken.delete(name);
   };
   const nothing = () => {};
-  const listeners = new Map<string, (fields: object) => void>();
+  const listeners = new Map<string, readonly ((fields: object) => void)[]>();
+  const fire = (event: string, fields: object = {}) => {
+    for (const listener of listeners.get(event) ?? []) listener(fields);
+  };
   const globals = {
     location,
     history,
-    addEventListener: (event: string, listener: () => void) => void listeners.set(event, listener),
-    dispatchEvent: (event: Event) => listeners.get(event.type)?.(event),
+    addEventListener: (event: string, listener: () => void) =>
+      void listeners.set(event, [...(listeners.get(event) ?? []), listener]),
+    dispatchEvent: (event: Event) => fire(event.type, event),
     removeEventListener: nothing,
     navigator: { locks: { request } },
     sessionStorage: new FakeStorage(),
@@ -87,8 +91,9 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
   return {
     entries,
     globals,
-    fire: (event, fields = {}) => listeners.get(event)?.(fields),
+    fire,
     unload: () => {
+      listeners.clear();
       for (const name of own) taken.delete(name);
     },
   };

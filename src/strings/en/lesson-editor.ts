@@ -14,7 +14,9 @@ export const notSavedExport = 'Not saved: export it as a file';
 export const titleOfTheLesson = 'Title of the lesson';
 export const level = 'Level';
 export const thatDidNotWork = 'This did not work. Check your connection and try again.';
-export const undoTheLastChange = 'Undo the last change of the steps';
+export const undoTheLastChange = 'Undo the last change of the lesson';
+export const redoTheChange = 'Redo the change of the lesson';
+export const redo = 'Redo';
 export const undo = 'Undo';
 export const tryThisStep = 'Try this step';
 export const copyLink = 'Copy link';
@@ -53,6 +55,12 @@ export const saveThisRun = 'Save this run as the solution';
 export const replaceTheSolutionByThis = 'Replace the solution by this run';
 export const theLessonNeedsATitle = 'The lesson needs a title.';
 export const stepNeeds = (step: number, part: string) => `Step ${step} still needs: ${part}.`;
+export const theLessonNeedsAStep = 'The lesson needs a step.';
+export const noSuchProcess = (name: string, names: string) =>
+  `“${name}” is not a process of this run. It has ${names}.`;
+export const noSuchLink = (name: string, example: string) =>
+  `“${name}” is not a link of this run. Name its two ends, as in ${example}.`;
+export const itsRightAnswer = 'the right answer';
 export const itsQuestion = 'the question';
 export const rightAnswer = 'Right answer';
 export const reason = 'Reason, shown with the answer';

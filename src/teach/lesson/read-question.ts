@@ -8,6 +8,7 @@ import { choiceId } from './ids.ts';
 import type { Choice, Question } from './lesson.ts';
 import { MAX_CHOICES, MAX_LINE_LENGTH } from './limits.ts';
 import { fieldOf, given, type Page } from './page.ts';
+import { isName } from './press-names.ts';
 import { type Field, type Part, unindented } from './read-lines.ts';
 import { readSource } from './read-source.ts';
 import { ANY_OTHER } from './wrong-presses.ts';
@@ -34,13 +35,14 @@ export function readQuestion(page: Page, part: Part): Question | undefined {
     page.wrongAt(part, 'press', `${quote(press)} cannot be pressed: it is process, link or event`);
   if (answer === undefined) page.wrongAt(part, 'press', 'the right answer is missing: "answer:"');
   const wrong = choicesIn(page, field);
-  const isName = (text: string) => pick !== 'event' || text === ANY_OTHER;
-  if (wrong.some(({ text, reason, ...others }) => !reason || !isName(text) || Object.keys(others).length > 0))
+  const isPress = (text: string) => pick !== 'event' || text === ANY_OTHER;
+  if (wrong.some(({ text, reason, ...others }) => !reason || !isPress(text) || Object.keys(others).length > 0))
     page.wrong(
       field.line + 1,
       'a question has choices or "press:", not both. With "press:", a line with "- " names wrong processes or links, or says "any other", and has only a "reason:"',
     );
-  page.read<unknown>(part, 'answer', pick === 'event' ? readEvent : readValue);
+  if (pick === 'event') page.read(part, 'answer', readEvent);
+  else if (!isName(answer ?? '')) page.read(part, 'answer', readValue);
   return { ...asked, pick: pick ?? 'process', answer: answer ?? '', ...(wrong.length > 0 && { wrong }) };
 }
 

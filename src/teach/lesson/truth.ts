@@ -10,6 +10,7 @@ import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
 import { choiceId } from './ids.ts';
 import type { Question, Task } from './lesson.ts';
+import { isName, pressNamed } from './press-names.ts';
 import { isAllowedBy } from './task-parts.ts';
 
 /** The right answer: the id of a choice, a process, a link as `S1-S2`, the number of an event. undefined: the run gives none. */
@@ -19,8 +20,8 @@ export function truthOf(question: Question, run: RunReading): string | undefined
     return choice && choiceId(choice, question.choices.indexOf(choice));
   }
   if (question.pick === 'event') return selectedBy(question.answer, run)?.toString();
-  const value = resultOf(run, checked(readValue(question.answer)));
-  return value === undefined ? undefined : textOf(value);
+  const value = isName(question.answer) ? question.answer : resultOf(run, checked(readValue(question.answer)));
+  return value === undefined ? undefined : pressNamed(question.pick, textOf(value), run);
 }
 
 /** The event that a step selects; undefined: this run has none. */

@@ -1,14 +1,20 @@
 /** The reasons for wrong answers to a question that is answered by a press. */
+import type { NamedRun } from '../../story/names.ts';
 import type { PickQuestion } from './lesson.ts';
+import { pressNamed } from './press-names.ts';
 
 /** Stands for every wrong answer that no other line names. */
 export const ANY_OTHER = 'any other';
 
-/** `given` has the form that `truthOf` returns. A link may be named from either end. */
-export function reasonForPress({ wrong = [] }: PickQuestion, given: string): string | undefined {
-  const spellings = [given, given.split('-').toReversed().join('-')];
-  const named = wrong.find(({ text }) => text.split(',').some((name) => spellings.includes(name.trim())));
-  return (named ?? wrong.find(({ text }) => text === ANY_OTHER))?.reason;
+/** `given` has the form that `truthOf` returns. */
+export function reasonForPress(question: PickQuestion, given: string, run: NamedRun): string | undefined {
+  const { pick, wrong = [] } = question;
+  const isGiven = (name: string) => pick !== 'event' && pressNamed(pick, name, run) === given;
+  return wrong.find(({ text }) => text.split(',').some(isGiven))?.reason ?? reasonForAnyOther(question);
+}
+
+export function reasonForAnyOther({ wrong = [] }: PickQuestion): string | undefined {
+  return wrong.find(({ text }) => text === ANY_OTHER)?.reason;
 }
 
 /** An empty reason removes the line. */

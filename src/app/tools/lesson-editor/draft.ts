@@ -1,22 +1,35 @@
 /** The lesson editor's state: the lesson with each step's run in full, the selected step, and the undo history. */
 import { create } from 'zustand';
+import { isSame } from '../../../core/base/is-same.ts';
 import { loaded } from '../../../protocols/loading.ts';
 import { withFreeIds } from '../../../teach/lesson/ids.ts';
 import type { Lesson, LessonStep } from '../../../teach/lesson/lesson.ts';
 import { printLesson } from '../../../teach/lesson/print-lesson.ts';
 import { withShortRuns } from '../../../teach/lesson/whole-runs.ts';
 
-export interface Draft {
-  /** Its id among the saved runs. */
-  readonly id: string;
+interface Version {
   readonly lesson: Lesson;
   /** From 0; −1 where there is no step yet. */
   readonly selected: number;
-  /** The undo history of adding, moving and deleting steps, oldest first. */
-  readonly past: readonly Lesson[];
 }
 
-const MAX_PAST = 50;
+interface Change {
+  readonly before: Version;
+  readonly after: Version;
+}
+
+export interface Draft extends Version {
+  /** Its id among the saved runs. */
+  readonly id: string;
+  /** Undo takes the last of `past`, and Redo the last of `future`. */
+  readonly past: readonly Change[];
+  readonly future: readonly Change[];
+  /** The last change is typing that the next key continues. */
+  readonly isTyping?: boolean;
+}
+
+/** Versions share all that they have in common, so each takes little memory. */
+const MAX_PAST = 500;
 
 export const EMPTY: Lesson = { title: '', source: '', level: 'first steps', steps: [] };
 
@@ -31,10 +44,15 @@ export function currentStep(): LessonStep | undefined {
   return draft?.lesson.steps[draft.selected];
 }
 
-/** For small edits such as typing, which get no undo step. */
-export function changeLesson(change: Partial<Lesson>): void {
+/** One change, which Undo takes back. `selected` is the step that is open afterwards. */
+export function changeLesson(fields: Partial<Lesson>, selected?: number): void {
   const draft = currentDraft();
-  if (draft !== undefined) useDraft.setState({ draft: { ...draft, lesson: { ...draft.lesson, ...change } } });
+  if (draft === undefined) return;
+  const before = { lesson: draft.lesson, selected: draft.selected };
+  const after = { lesson: { ...draft.lesson, ...fields }, selected: selected ?? draft.selected };
+  if (isSame(before, after)) return;
+  const past = [...draft.past, { before, after }].slice(-MAX_PAST);
+  useDraft.setState({ draft: { id: draft.id, ...after, past, future: [] } });
 }
 
 export function changeStep(change: (step: LessonStep) => LessonStep): void {
@@ -44,21 +62,42 @@ export function changeStep(change: (step: LessonStep) => LessonStep): void {
     changeLesson({ steps: lesson.steps.map((step, index) => (index === selected ? change(step) : step)) });
 }
 
-/** Adds, moves or deletes steps; `selected` is the step that is open afterwards. */
+/** Adds, moves or deletes steps. */
 export function rearrange(steps: readonly LessonStep[], selected: number): void {
-  const draft = currentDraft();
-  if (draft === undefined) return;
-  const past = [...draft.past, draft.lesson].slice(-MAX_PAST);
-  const open = Math.min(selected, steps.length - 1);
-  useDraft.setState({ draft: { ...draft, lesson: { ...draft.lesson, steps }, selected: open, past } });
+  changeLesson({ steps }, Math.min(selected, steps.length - 1));
 }
 
-export function undoSteps(): void {
+/** The changes that keys make through this function are one change, until `endTyping`. */
+export function whileTyping(change: () => void): void {
+  const earlier = currentDraft();
+  change();
   const draft = currentDraft();
-  const before = draft?.past.at(-1);
-  if (draft === undefined || before === undefined) return;
-  const selected = Math.min(Math.max(draft.selected, 0), before.steps.length - 1);
-  useDraft.setState({ draft: { ...draft, lesson: before, selected, past: draft.past.slice(0, -1) } });
+  if (draft === undefined || draft === earlier) return;
+  const begun = earlier?.isTyping ? earlier.past.at(-1) : undefined;
+  const after = { lesson: draft.lesson, selected: draft.selected };
+  const past = begun === undefined ? draft.past : [...draft.past.slice(0, -2), { ...begun, after }];
+  useDraft.setState({ draft: { ...draft, past, isTyping: true } });
+}
+
+export function endTyping(): void {
+  const draft = currentDraft();
+  if (draft?.isTyping) useDraft.setState({ draft: { ...draft, isTyping: false } });
+}
+
+export function undoChange(): void {
+  const draft = currentDraft();
+  const change = draft?.past.at(-1);
+  if (draft === undefined || change === undefined) return;
+  const { id, past, future } = draft;
+  useDraft.setState({ draft: { id, ...change.before, past: past.slice(0, -1), future: [...future, change] } });
+}
+
+export function redoChange(): void {
+  const draft = currentDraft();
+  const change = draft?.future.at(-1);
+  if (draft === undefined || change === undefined) return;
+  const { id, past, future } = draft;
+  useDraft.setState({ draft: { id, ...change.after, past: [...past, change], future: future.slice(0, -1) } });
 }
 
 export function moveStep(from: number, to: number): void {

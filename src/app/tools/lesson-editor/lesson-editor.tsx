@@ -3,7 +3,7 @@
  * inspector.
  */
 
-import { Link2, Play, Save, Undo2, X } from 'lucide-react';
+import { Link2, Play, Redo2, Save, Undo2, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
@@ -17,13 +17,14 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
 import { showView } from '../../document/session/ui.ts';
 import { addressWith } from '../lessons/lesson-link.ts';
-import { changeLesson, currentStep, type Draft, textOf, undoSteps, useDraft } from './draft.ts';
+import { changeLesson, currentStep, type Draft, redoChange, textOf, undoChange, useDraft } from './draft.ts';
 import { ExportMenu } from './export-menu.tsx';
 import { saveDraftNow, useSaveStatus } from './keep-draft.ts';
 import styles from './lesson-editor.module.css';
+import { typing } from './lines.tsx';
 import { followMarks } from './marked-steps.ts';
 import { obstacleIn } from './missing.ts';
-import { stretchInWords } from './moments.ts';
+import { showInWorkbench, stretchInWords } from './moments.ts';
 import { closeDraft, reopenDraft } from './open-draft.ts';
 import { StepStrip } from './step-strip.tsx';
 import { tryStep } from './try-draft.ts';
@@ -70,8 +71,7 @@ function Head({ draft }: { readonly draft: Draft }) {
         aria-label={strings.titleOfTheLesson}
         placeholder={strings.titleOfTheLesson}
         maxLength={200}
-        value={lesson.title}
-        onChange={(event) => changeLesson({ title: oneLine(event.target.value) })}
+        {...typing(lesson.title, (title) => changeLesson({ title: oneLine(title) }))}
       />
       <Select
         aria-label={strings.level}
@@ -111,7 +111,7 @@ interface ActionsProps {
 }
 
 function Actions({ draft, ready, onSay }: ActionsProps) {
-  const { lesson, past, selected } = draft;
+  const { lesson, past, future, selected } = draft;
   const say = useCallback((done: Promise<string>) => done.then(onSay, () => onSay(strings.thatDidNotWork)), [onSay]);
   const Exports = useCallback(
     (menu: MenuProps) => <ExportMenu {...menu} lesson={lesson} whole={ready} say={say} />,
@@ -119,9 +119,13 @@ function Actions({ draft, ready, onSay }: ActionsProps) {
   );
   return (
     <>
-      <Button disabled={past.length === 0} title={strings.undoTheLastChange} onClick={undoSteps}>
+      <Button disabled={past.length === 0} title={strings.undoTheLastChange} onClick={() => travel(undoChange)}>
         <Undo2 size={14} aria-hidden="true" />
         {strings.undo}
+      </Button>
+      <Button disabled={future.length === 0} title={strings.redoTheChange} onClick={() => travel(redoChange)}>
+        <Redo2 size={14} aria-hidden="true" />
+        {strings.redo}
       </Button>
       <Button look="primary" disabled={!ready} onClick={() => say(tryStep(draft, selected).then(() => ''))}>
         <Play size={14} aria-hidden="true" />
@@ -144,6 +148,14 @@ function Actions({ draft, ready, onSay }: ActionsProps) {
       />
     </>
   );
+}
+
+/** The picture follows, if the step that is open afterwards shows something else. */
+function travel(move: () => void): void {
+  const before = currentStep();
+  move();
+  const step = currentStep();
+  if (step !== undefined && (step.run !== before?.run || step.look.at !== before?.look.at)) showInWorkbench(step);
 }
 
 function oneLine(text: string): string {

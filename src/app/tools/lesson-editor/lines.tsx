@@ -1,6 +1,6 @@
-/** Single-line inputs for plain text and for lesson queries. */
+/** The editor's text fields, for plain text and for lesson queries. */
 
-import { useId } from 'react';
+import { type ChangeEvent, type SyntheticEvent, useId } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { checkQuery, queryOfEvent } from '../../../core/scenario/query/check-query.ts';
 import { queryNames } from '../../../core/scenario/query/query-names.ts';
@@ -14,7 +14,22 @@ import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
 import { ReadAs } from '../../../views/ui/read-as.tsx';
 import { useWholeRun } from '../../document/session/use-whole-run.ts';
+import { endTyping, whileTyping } from './draft.ts';
 import styles from './lesson-editor.module.css';
+
+type TextField = HTMLInputElement | HTMLTextAreaElement;
+
+/** The props of a field whose typing is one change for Undo, until the field is left or some text is selected. */
+export function typing(value: string, onChange: (value: string) => void) {
+  return {
+    value,
+    onChange: ({ target }: ChangeEvent<TextField>) => whileTyping(() => onChange(target.value)),
+    onBlur: endTyping,
+    onSelect: ({ currentTarget }: SyntheticEvent<TextField>) => {
+      if (currentTarget.selectionStart !== currentTarget.selectionEnd) endTyping();
+    },
+  };
+}
 
 interface LineProps {
   readonly name: string;
@@ -29,8 +44,7 @@ export function Line({ name, value, onChange }: LineProps) {
       aria-label={name}
       placeholder={name}
       maxLength={MAX_LINE_LENGTH}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
+      {...typing(value, onChange)}
     />
   );
 }
@@ -38,18 +52,21 @@ export function Line({ name, value, onChange }: LineProps) {
 const READERS = { condition: readCondition, event: readEvent, value: readValue } as const;
 
 interface QueryLineProps extends LineProps {
-  readonly kind: keyof typeof READERS;
+  /** undefined: the value is a name, and no query. */
+  readonly kind: keyof typeof READERS | undefined;
+  /** What is wrong with the name. */
+  readonly error?: string | undefined;
   /** The id of a <datalist> of suggestions. */
   readonly list?: string;
 }
 
 /** Shows below the field what is wrong, or else what was understood. docs/lessons.md describes the query language. */
-export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps) {
+export function QueryLine({ name, kind, error, list, value, onChange }: QueryLineProps) {
   const problem = useId();
-  const read = value.trim() === '' ? undefined : READERS[kind](value);
-  const wrong = read?.ok === false ? read.error : undefined;
+  const read = kind === undefined || value.trim() === '' ? undefined : READERS[kind](value);
+  const wrong = read?.ok === false ? read.error : error;
   const run = useWholeRun();
-  const { words, warning } = useTask(run && [kind, value, run], meaningOf).last?.value ?? {};
+  const { words, warning } = useTask(run && kind && [kind, value, run], meaningOf).last?.value ?? {};
   return (
     <span className={styles.query}>
       <input
@@ -58,10 +75,9 @@ export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps)
         placeholder={name}
         maxLength={MAX_LINE_LENGTH}
         list={list}
-        value={value}
         aria-invalid={wrong !== undefined}
         aria-describedby={wrong === undefined ? undefined : problem}
-        onChange={(event) => onChange(event.target.value)}
+        {...typing(value, onChange)}
       />
       {wrong !== undefined && (
         <span id={problem} className={controls.error}>

@@ -16,7 +16,7 @@ import { findLesson, lessonText, loadRunsOf } from '../lessons/find-lesson.ts';
 import { galleryText } from '../lessons/gallery-text.ts';
 import { reveal } from '../lessons/lessons.ts';
 import { EVERYTHING } from '../lessons/reveal.ts';
-import { changeLesson, currentStep, EMPTY, rearrange, useDraft } from './draft.ts';
+import { changeLesson, currentStep, EMPTY, useDraft } from './draft.ts';
 import { saveDraftNow, startAutosave } from './keep-draft.ts';
 import { stepsOfMarks } from './marked-steps.ts';
 import { currentViews, showInWorkbench } from './moments.ts';
@@ -52,8 +52,7 @@ function beginNew(): undefined {
   const { simulation } = workbenchState();
   const steps = stepsOfMarks(simulation, currentViews(simulation.protocol)[0] ?? 'scene');
   if (steps.length === 0) return;
-  rearrange(steps, 0);
-  changeLesson({ title: runTitle(simulation.scenario, simulation.protocol) });
+  changeLesson({ title: runTitle(simulation.scenario, simulation.protocol), steps }, 0);
 }
 
 /** After a reload: the lesson that was being written in this tab. The open run stays. */
@@ -76,7 +75,7 @@ interface Beginning {
 }
 
 function begin({ id, revision, lesson }: Beginning): undefined {
-  useDraft.setState({ draft: { id, lesson, selected: lesson.steps.length === 0 ? -1 : 0, past: [] } });
+  useDraft.setState({ draft: { id, lesson, selected: lesson.steps.length === 0 ? -1 : 0, past: [], future: [] } });
   startAutosave(revision);
   rememberDraft(revision > 0 ? id : null);
   setWriting(true);

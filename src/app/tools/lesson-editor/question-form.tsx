@@ -1,21 +1,26 @@
 /** Edits a step's question: multiple choice, or picking a process, link or event. */
 
 import { Plus, X } from 'lucide-react';
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
+import type { NamedRun } from '../../../story/names.ts';
 import { queryFor } from '../../../story/staging/name-event.ts';
-import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../teach/lesson/lesson.ts';
+import type { Choice, ChoiceQuestion, LessonStep, PickQuestion, Question } from '../../../teach/lesson/lesson.ts';
 import { MAX_CHOICES } from '../../../teach/lesson/limits.ts';
-import { ANY_OTHER, reasonForPress, withReasonForAnyOther } from '../../../teach/lesson/wrong-presses.ts';
+import { isName, pressNamed, shownPress } from '../../../teach/lesson/press-names.ts';
+import { reasonForAnyOther, withReasonForAnyOther } from '../../../teach/lesson/wrong-presses.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Select } from '../../../views/ui/select.tsx';
 import { Button, IconButton } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { answerFrom } from '../lessons/picked-answer.ts';
+import { stepNames } from '../lessons/step-scenario.ts';
 import { ChoiceOutcome } from './choice-outcome.tsx';
 import styles from './lesson-editor.module.css';
 import { Line, QueryLine } from './lines.tsx';
+import { unknownName } from './missing.ts';
+import { kindOf, withKind, withRunDeciding } from './switches.ts';
 
 const KINDS = [
   ['none', strings.noQuestion],
@@ -24,23 +29,28 @@ const KINDS = [
   ['link', strings.pressALink],
   ['event', strings.pressAnEvent],
 ] as const;
-type Kind = (typeof KINDS)[number][0];
 
-interface FormProps<Asked extends Question | undefined> {
+interface FormProps<Asked extends Question> {
   readonly question: Asked;
-  readonly onChange: (question: Question | undefined) => void;
+  readonly onChange: (question: Question) => void;
 }
 
-export function QuestionForm({ question, onChange }: FormProps<Question | undefined>) {
-  const kind: Kind = question === undefined ? 'none' : 'choices' in question ? 'choices' : question.pick;
+interface StepProps {
+  readonly step: LessonStep;
+  readonly onChange: (step: LessonStep) => void;
+}
+
+export function QuestionForm({ step, onChange: onStep }: StepProps) {
+  const { question } = step;
+  const onChange = (next: Question) => onStep({ ...step, question: next });
   return (
     <fieldset className={styles.part}>
       <legend className={controls.label}>{strings.question}</legend>
       <Select
         aria-label={strings.kindOfQuestion}
-        value={kind}
+        value={kindOf(question)}
         choices={KINDS.map(([id, title]) => ({ id, title }))}
-        onChoose={(id) => onChange(withKind(id, question))}
+        onChoose={(id) => onStep(withKind(step, id, id === 'none' || id === 'choices' ? '' : selected(id)))}
       />
       {question !== undefined && (
         <>
@@ -53,10 +63,10 @@ export function QuestionForm({ question, onChange }: FormProps<Question | undefi
             <Choices question={question} onChange={onChange} />
           ) : (
             <>
-              <Answer question={question} onChange={onChange} />
+              <Answer question={question} run={stepNames({ steps: [step] }, 0)} onChange={onChange} />
               <Line
                 name={strings.reasonForWrongPress}
-                value={reasonForPress(question, ANY_OTHER) ?? ''}
+                value={reasonForAnyOther(question) ?? ''}
                 onChange={(reason) => onChange(withReasonForAnyOther(question, reason))}
               />
             </>
@@ -70,14 +80,6 @@ export function QuestionForm({ question, onChange }: FormProps<Question | undefi
       )}
     </fieldset>
   );
-}
-
-/** Changes the question's kind, and keeps its text and explanation. */
-function withKind(kind: Kind, before: Question | undefined): Question | undefined {
-  const words = { question: before?.question ?? '', reason: before?.reason ?? '' };
-  if (kind === 'none') return undefined;
-  if (kind === 'choices') return { ...words, choices: [{ text: '', right: true }, { text: '' }] };
-  return { ...words, pick: kind, answer: selected(kind) };
 }
 
 function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
@@ -123,16 +125,17 @@ function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
         </div>
       ))}
       <div className={controls.row}>
-        <Button disabled={choices.length >= MAX_CHOICES} onClick={() => set([...choices, { text: '' }])}>
+        <Button
+          disabled={choices.length >= MAX_CHOICES}
+          onClick={() => set([...choices, byRun ? { text: '', right: '' } : { text: '' }])}
+        >
           <Plus size={14} aria-hidden="true" />
           {strings.addAChoice}
         </Button>
         <Checkbox
           className={controls.hint}
           checked={byRun}
-          onChange={(checked) =>
-            set(checked ? choices.map((choice) => ({ ...choice, right: '' })) : withCorrectChoice(choices, 0))
-          }
+          onChange={(checked) => set(withRunDeciding(choices, checked))}
         >
           {strings.theRunDecidesWhichAnswer}
         </Checkbox>
@@ -146,17 +149,26 @@ function withCorrectChoice(choices: readonly Choice[], place: number): readonly 
   return choices.map(({ right: _, ...choice }, index) => (index === place ? { ...choice, right: true } : choice));
 }
 
-function Answer({ question, onChange }: FormProps<PickQuestion>) {
+/** The field has the names of the picture. The lesson keeps their ids, which are the same in every language. */
+function Answer({ question, run, onChange }: FormProps<PickQuestion> & { readonly run: NamedRun }) {
   const { pick, answer } = question;
   const selection = useSession((state) => state.selection);
   const now = selection === undefined ? '' : selected(pick);
+  const [typed, setTyped] = useState<string>();
+  const idOf = (text: string) => (pick === 'event' ? undefined : pressNamed(pick, text, run));
+  const isTyped = typed !== undefined && (idOf(typed) ?? typed) === answer;
+  const shown = isTyped ? typed : idOf(answer) === answer ? shownPress(answer, run) : answer;
   return (
     <div className={styles.choice}>
       <QueryLine
-        kind={pick === 'event' ? 'event' : 'value'}
+        kind={pick === 'event' ? 'event' : isName(answer) ? undefined : 'value'}
         name={strings.rightAnswer}
-        value={answer}
-        onChange={(next) => onChange({ ...question, answer: next })}
+        error={unknownName(question, run)}
+        value={shown}
+        onChange={(text) => {
+          setTyped(text);
+          onChange({ ...question, answer: idOf(text) ?? text });
+        }}
       />
       <Button
         disabled={now === ''}

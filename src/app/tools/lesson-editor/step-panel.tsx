@@ -1,10 +1,12 @@
 /** The Step tab: edits the selected step's text, question and task. */
 import * as strings from '#strings/lesson-editor.ts';
-import type { LessonStep, Look, Question, Task } from '../../../teach/lesson/lesson.ts';
+import type { LessonStep } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { changeLesson, changeStep, useDraft } from './draft.ts';
 import styles from './lesson-editor.module.css';
+import { typing } from './lines.tsx';
 import { QuestionForm } from './question-form.tsx';
+import { withTaskSwitched } from './switches.ts';
 import { TaskForm } from './task-form.tsx';
 
 export function StepPanel() {
@@ -26,13 +28,16 @@ function StepForm({ step, recap }: { readonly step: LessonStep; readonly recap: 
           rows={3}
           maxLength={8000}
           placeholder={strings.whatShouldOneLook}
-          value={step.text}
-          onChange={({ target }) => changeStep((now) => ({ ...now, text: target.value }))}
+          {...typing(step.text, (text) => changeStep((now) => ({ ...now, text })))}
         />
         <span className={controls.hint}>{strings.markupHint}</span>
       </label>
-      <QuestionForm question={step.question} onChange={setQuestion} />
-      <TaskForm task={step.task} onChange={setTask} />
+      <QuestionForm step={step} onChange={(next) => changeStep(() => withoutAnswerHighlight(next))} />
+      <TaskForm
+        task={step.task}
+        onChange={(task) => changeStep((now) => ({ ...now, task }))}
+        onSwitch={() => changeStep(withTaskSwitched)}
+      />
       {recap !== undefined && (
         <label className={styles.text}>
           <span className={controls.label}>{strings.recap}</span>
@@ -40,8 +45,7 @@ function StepForm({ step, recap }: { readonly step: LessonStep; readonly recap: 
             className={controls.field}
             rows={3}
             maxLength={8000}
-            value={recap}
-            onChange={({ target }) => changeLesson({ recap: target.value })}
+            {...typing(recap, (text) => changeLesson({ recap: text }))}
           />
         </label>
       )}
@@ -49,22 +53,11 @@ function StepForm({ step, recap }: { readonly step: LessonStep; readonly recap: 
   );
 }
 
-function setQuestion(question: Question | undefined): void {
-  changeStep(({ question: _, look, ...step }) => {
-    if (question !== undefined) return { ...step, question, look: withoutAnswerHighlight(question, look) };
-    const { askAt: _askAt, ...rest } = look;
-    return { ...step, look: rest };
-  });
-}
-
 /** Removes a highlight that would give away the answer. */
-function withoutAnswerHighlight(question: Question, look: Look): Look {
-  if (!('pick' in question)) return look;
-  const { highlight, event, ...rest } = look;
+function withoutAnswerHighlight(step: LessonStep): LessonStep {
+  const { question } = step;
+  if (question === undefined || !('pick' in question)) return step;
+  const { highlight, event, ...look } = step.look;
   const given = question.pick === 'event' ? event : highlight?.join('-');
-  return given === question.answer ? rest : look;
-}
-
-function setTask(task: Task | undefined): void {
-  changeStep(({ task: _, ...step }) => (task === undefined ? step : { ...step, task }));
+  return given === question.answer ? { ...step, look } : step;
 }

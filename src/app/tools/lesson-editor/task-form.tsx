@@ -15,10 +15,11 @@ import { runSource } from './moments.ts';
 
 interface TaskFormProps {
   readonly task: Task | undefined;
-  readonly onChange: (task: Task | undefined) => void;
+  readonly onChange: (task: Task) => void;
+  readonly onSwitch: () => void;
 }
 
-export function TaskForm({ task, onChange }: TaskFormProps) {
+export function TaskForm({ task, onChange, onSwitch }: TaskFormProps) {
   const simulation = useSession((state) => state.simulation);
   const list = useId();
   const { monitors, situations } = simulation.protocol;
@@ -30,11 +31,7 @@ export function TaskForm({ task, onChange }: TaskFormProps) {
   return (
     <fieldset className={styles.part}>
       <legend className={controls.label}>{strings.task}</legend>
-      <Checkbox
-        className={controls.hint}
-        checked={task !== undefined}
-        onChange={(checked) => onChange(checked ? { goal: '', solved: '' } : undefined)}
-      >
+      <Checkbox className={controls.hint} checked={task !== undefined} onChange={onSwitch}>
         {strings.theLearnerChangesTheRun}
       </Checkbox>
       {task !== undefined && (

@@ -104,7 +104,7 @@ function PickedAnswer({ question, answering, chosen }: QuestionProps<PickQuestio
   const truth = answering.status === 'told' ? answering.truth : undefined;
   const isRight = answering.status === 'told' && answering.isRight;
   const isWrong = !isRight && given !== undefined && gradeOf(given, answering) === 'wrong';
-  const reason = isRight ? question.reason : isWrong && reasonForPress(question, given);
+  const reason = isRight ? question.reason : isWrong && reasonForPress(question, given, session.getState().simulation);
   return (
     <>
       <div className={styles.choice} data-grade={isRight ? 'right' : isWrong ? 'wrong' : undefined}>

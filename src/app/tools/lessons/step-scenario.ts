@@ -22,5 +22,6 @@ export function stepScenario(lesson: Pick<Lesson, 'steps'>, step: number, source
 export function stepNames(lesson: Pick<Lesson, 'steps'>, step: number): NamedRun {
   const read = stepScenario(lesson, step);
   if (!read.ok) return namedRun({}, []);
-  return { protocol: { names: read.value.protocol.names ?? {} }, scenario: read.value.scenario };
+  const { names = {}, englishNames = {} } = read.value.protocol;
+  return { protocol: { names, englishNames }, scenario: read.value.scenario };
 }

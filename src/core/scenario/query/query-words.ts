@@ -55,7 +55,7 @@ export function unquoted(word: string): string {
 }
 
 // biome-ignore format: a table
-const KEYWORDS = new Set<string>([
+export const KEYWORDS: ReadonlySet<string> = new Set<string>([
   ...KIND_WORDS, ...PLACES, ...AGGREGATES, ...FUNCTIONS, 'and', 'or', 'not', 'no', 'of', 'in', 'after', 'before',
   'first', 'second', 'third', 'last', 'near', 'cause', 'violation', 'claim', 'claims', 'all', 'hold', 'holds', 'upheld',
   'broken', 'situation', 'rule', 'changed', 'left', 'out', 'happened', 'concurrent', 'with', 'longest', 'gap', 'between',

@@ -112,7 +112,8 @@ const MAX_PROCESSES = 16;
 const IDLE_CLIENT = kind<Reducer>({ machine: { id: 'idle', start: () => [{}, []], on: {} } });
 
 export function defineProtocol(spec: ProtocolSpec): ProtocolDefinition {
-  return mapWords(definitionOf(spec), (key, english) => localized(`${spec.id}:${key}`, english));
+  const definition = { ...definitionOf(spec), englishNames: spec.names ?? {} };
+  return mapWords(definition, (key, english) => localized(`${spec.id}:${key}`, english));
 }
 
 function definitionOf(spec: ProtocolSpec): ProtocolDefinition {

@@ -54,6 +54,8 @@ export interface ProtocolPresentation {
   readonly cut?: CutSpec;
   /** What its processes are called, by id or by the letters of ids: with `A: 'Acceptor'`, A2 is Acceptor 2. */
   readonly names?: Readonly<Record<string, string>>;
+  /** `names` before their translation. `defineProtocol` sets it. */
+  readonly englishNames?: Readonly<Record<string, string>>;
   /** The operation that a client is named for. A search gives it no operation that another client is named for. */
   readonly clientOperations?: Readonly<Record<ProcessId, string>>;
   /** Whether the algorithm provides for the loss of this process's disk. By default it assumes that disks last. */

@@ -7,8 +7,10 @@ import { expect, it, vi } from 'vitest';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 import { FakeStorage, goTo, lookAt } from '../../../support/fake-tab.ts';
 import { runCount } from '../../../support/run-count.ts';
+import { EDITOR_CODE, LESSON_ACTIONS } from './lesson-actions.ts';
 
 const PAGE_CODE = [
+  ...EDITOR_CODE,
   () => import('../../../../src/app/base/browser/drafts.ts'),
   () => import('../../../../src/app/document/open/run-drafts.ts'),
   () => import('../../../../src/core/sim/engine/simulation.ts'),
@@ -82,7 +84,7 @@ async function reload(world, page) {
 }
 
 async function withSavedRun(page, pick: number, act: (run) => unknown) {
-  const runs = (await page.saved()).filter(({ text }) => versionIn(text) !== '');
+  const runs = (await page.saved()).filter(({ text }) => versionIn(text) !== '' && !text.startsWith('lesson:'));
   if (runs.length > 0) await act(runs[pick % runs.length]);
 }
 
@@ -109,6 +111,7 @@ const WRITES = {
 
 const ACTIONS = {
   ...WRITES,
+  ...LESSON_ACTIONS,
   undo: (world, page) =>
     ['found', 'Undo my changes'].includes(page.session.getState().past.at(-1)?.label)
       ? page.session.undo()
