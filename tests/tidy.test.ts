@@ -18,7 +18,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],
   analysis: ['core', 'story', 'valibot', 'fflate', 'crc-32'],
   teach: ['core', 'story', 'protocols', 'analysis', 'valibot'],
-  interop: ['core', 'protocols', 'teach', 'fflate', 'crc-32', 'chardet'],
+  interop: ['core', 'protocols', 'teach', 'fflate', 'crc-32', '@exodus'],
   media: [
     'core',
     'story',

@@ -1,6 +1,6 @@
 /** The text of a user's file, or what the file is instead. */
+import { getBOMEncoding, legacyHookDecode, TextEncoder } from '@exodus/bytes/encoding-lite.js';
 import { fail, ok, type Result } from '../core/base/result.ts';
-import { decodeText } from './decode-text.ts';
 
 /** The number of characters examined to tell text from binary data. */
 const SAMPLE = 4096;
@@ -23,18 +23,40 @@ const TAR_MAGIC_AT = 257;
 /** A log that is truncated while it is written, or whose machine loses power, gets such blocks. */
 const ZERO_BLOCK = /\0{4}\0*/g;
 
-/** A failure completes a sentence that begins with the file's name: "is a PDF document, not plain text". */
+const UTF8_MARK_BYTES = 3;
+
+/**
+ * Decodes as the Encoding Standard does: by the byte-order mark, and otherwise as UTF-8. A failure completes a sentence
+ * that begins with the file's name: "is a PDF document, not plain text".
+ */
 export function fileText(bytes: Uint8Array): Result<string, string> {
   const head = String.fromCharCode(...bytes.subarray(0, TAR_MAGIC_AT + 5));
   const format = SIGNATURES.find(([signature]) => head.startsWith(signature));
   if (format !== undefined) return fail(`is ${format[1]}, not plain text`);
   if (head.startsWith('ustar', TAR_MAGIC_AT) && head.includes('\0')) return fail('is a tar archive, not plain text');
   if (head.startsWith('\xff\xfe\0\0') || head.startsWith('\0\0\xfe\xff')) return fail('is UTF-32: save it as UTF-8');
-  const text = decodeText(bytes);
+  const decoded = legacyHookDecode(bytes);
   // The line before a block was cut off.
-  const whole = text.replace(ZERO_BLOCK, (_, at: number) => (at === 0 || text[at - 1] === '\n' ? '' : '\n'));
-  const isOnlyZeros = whole === '' && text !== '';
-  return isOnlyZeros || isBinary(whole.slice(0, SAMPLE)) ? fail('is binary data, not plain text') : ok(whole);
+  const whole = decoded.replace(ZERO_BLOCK, (_, at: number) => (at === 0 || decoded[at - 1] === '\n' ? '' : '\n'));
+  const text = whole.replaceAll('\0', '');
+  const isOnlyZeros = text === '' && decoded !== '';
+  if (isOnlyZeros || isBinary(text.slice(0, SAMPLE))) return fail('is binary data, not plain text in UTF-8');
+  const zeros = whole.length - text.length;
+  return zeros > Math.max(1, whole.length / 4)
+    ? fail('is full of zero bytes, as UTF-16 is: save it as UTF-8')
+    : ok(text);
+}
+
+/** The first line, from 1, whose bytes are not UTF-8. `text` is what `fileText` gave for the whole file. */
+export function lineNotInUtf8(bytes: Uint8Array, text: string): number | undefined {
+  const mark = getBOMEncoding(bytes);
+  if (!text.includes('\ufffd') || mark?.startsWith('utf-16')) return undefined;
+  // A replacement character that the file itself has is encoded as the same bytes again.
+  const start = mark === null ? 0 : UTF8_MARK_BYTES;
+  const at = new TextEncoder()
+    .encode(legacyHookDecode(bytes))
+    .findIndex((byte, index) => byte !== bytes[start + index]);
+  return at < 0 ? undefined : legacyHookDecode(bytes.subarray(0, start + at)).split(/\r\n?|\n/).length;
 }
 
 /**

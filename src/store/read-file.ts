@@ -2,14 +2,26 @@
 
 import * as strings from '#strings/notices.ts';
 import { fail, type Result } from '../core/base/result.ts';
-import { fileText } from '../interop/file-text.ts';
+import { fileText, lineNotInUtf8 } from '../interop/file-text.ts';
 import { inEnglish } from './in-english.ts';
+import { noteNotUtf8 } from './not-utf8.ts';
 
-/** A failure is a message that names the file. The caller checks the size first, or asks for only the first `bytes`. */
-export async function readFile(file: File, bytes = file.size): Promise<Result<string, string>> {
+/** A worker gets the page's `noteNotUtf8` through Comlink, which makes it asynchronous. */
+export type NoteNotUtf8 = (name: string, line: number) => void | Promise<void>;
+
+/** A failure is a message that names the file. The caller checks the size first, or asks for only the first `count` bytes. */
+export async function readFile(
+  file: File,
+  count?: number,
+  note: NoteNotUtf8 = noteNotUtf8,
+): Promise<Result<string, string>> {
   try {
-    const text = fileText(new Uint8Array(await (bytes < file.size ? file.slice(0, bytes) : file).arrayBuffer()));
-    return text.ok ? text : fail(inEnglish(`${file.name} ${text.error}`));
+    const bytes = new Uint8Array(await (count === undefined ? file : file.slice(0, count)).arrayBuffer());
+    const text = fileText(bytes);
+    if (!text.ok) return fail(inEnglish(`${file.name} ${text.error}`));
+    const line = count === undefined ? lineNotInUtf8(bytes, text.value) : undefined;
+    if (line !== undefined) await note(file.name, line);
+    return text;
   } catch (error) {
     return fail(cannotBeRead(file, error));
   }

@@ -64,7 +64,7 @@ test('a store dropped on the workbench is checked run by run, and a dropped scen
     writeFileSync(info.outputPath('store', name, 'history.txt'), historyTxt(calls));
     writeFileSync(info.outputPath('store', name, 'results.edn'), '{:valid? false}');
   }
-  writeFileSync(info.outputPath('a.log'), 'raft seed=4\ntitle "Saved by Notepad"', 'utf16le');
+  writeFileSync(info.outputPath('a.log'), '\ufeffraft seed=4\ntitle "Saved by Notepad"', 'utf16le');
   await page.goto(linkOf(CLUSTER, 2000));
   await known(page);
   // Only the browser itself can make the drop of a folder.

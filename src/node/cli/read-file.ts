@@ -1,12 +1,13 @@
 /** Reads the text of a file that is named on the command line. The name `-` stands for standard input. */
 import { createReadStream, statSync } from 'node:fs';
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { fileText } from '../../interop/file-text.ts';
+import { fileText, lineNotInUtf8 } from '../../interop/file-text.ts';
 import { MAX_PLAIN_LOG_BYTES } from '../../interop/logs/plain/plain-log.ts';
 import type { ScenarioFile } from '../../interop/pictures/carried-run.ts';
 import { MAX_PICTURE_BYTES, readPicture } from '../../interop/pictures/read-picture.ts';
 import { type RecognizedFile, recognizeFile } from '../../interop/recognize-file.ts';
 import { messageOf } from '../api/input-error.ts';
+import { warn } from './stderr.ts';
 
 export const STDIN = '-';
 
@@ -25,7 +26,7 @@ export function nameOf(path: string): string {
 export function readFile(path: string, maxBytes: number): Promise<Result<string, string>> {
   return named(path, async () => {
     const bytes = path !== STDIN && statSync(path).size > maxBytes ? undefined : await readBytes(path, maxBytes + 1);
-    return bytes !== undefined && bytes.length <= maxBytes ? fileText(bytes) : tooLarge(maxBytes);
+    return bytes !== undefined && bytes.length <= maxBytes ? wholeText(path, bytes) : tooLarge(maxBytes);
   });
 }
 
@@ -35,7 +36,7 @@ export function readScenarioFile(path: string, maxBytes: number): Promise<Result
     const bytes = await readBytes(path, Math.max(maxBytes, MAX_PICTURE_BYTES) + 1);
     const carried = readPicture(bytes);
     if (carried !== undefined) return carried;
-    const text = bytes.length <= maxBytes ? fileText(bytes) : tooLarge(maxBytes);
+    const text = bytes.length <= maxBytes ? wholeText(path, bytes) : tooLarge(maxBytes);
     return text.ok ? ok({ text: text.value }) : text;
   });
 }
@@ -63,6 +64,17 @@ export function recognize(path: string): Promise<Result<RecognizedFile, string>>
     if (path === STDIN) await readBytes(path, MAX_PLAIN_LOG_BYTES + 1);
     return recognizeFile(path, (count) => readBytes(path, count));
   });
+}
+
+function wholeText(path: string, bytes: Uint8Array): Result<string, string> {
+  const text = fileText(bytes);
+  const line = text.ok ? lineNotInUtf8(bytes, text.value) : undefined;
+  if (line !== undefined)
+    warn(
+      { path: '', message: `line ${line} is not UTF-8, so some letters are lost: save the file as UTF-8` },
+      nameOf(path),
+    );
+  return text;
 }
 
 async function readBytes(path: string, count: number): Promise<Buffer> {

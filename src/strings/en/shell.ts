@@ -48,6 +48,8 @@ export const linkRepaired = 'This link was damaged on its way. It has been repai
 export const linkChanged = 'This link was changed after it was shared. The run may differ from the sender’s.';
 export const linkViewCut = 'The end of this link was cut off. The run is whole, but it may open at another moment.';
 export const warning = (text: string) => `Warning: ${text}`;
+export const notUtf8 = (file: string, line: number) =>
+  `Line ${line} of ${file} is not UTF-8, so some letters are lost. Save the file as UTF-8, and open it again.`;
 export const moreWarnings = (count: number) => `More warnings: ${count}`;
 export const selectALink = 'Select a link or a process first';
 export const selectAProcess = 'Select a process first: click it, or press Tab until it has the focus';

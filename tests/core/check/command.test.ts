@@ -45,7 +45,7 @@ describe('check-history', () => {
     const runs = { a: '0 add 1; 0 read nil > [1]', b: '0 enqueue 1', c: '0 add 1; 0 read nil > 2' };
     for (const [name, calls] of Object.entries(runs)) {
       mkdirSync(join(folder, 'store', name), { recursive: true });
-      writeFileSync(join(folder, 'store', name, 'history.txt'), historyTxt(calls), 'utf16le');
+      writeFileSync(join(folder, 'store', name, 'history.txt'), `\ufeff${historyTxt(calls)}`, 'utf16le');
       writeFileSync(join(folder, 'store', name, 'results.edn'), '{:valid? true}');
     }
     symlinkSync(join(folder, 'store'), join(folder, 'store', 'loop'), 'junction');

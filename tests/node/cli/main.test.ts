@@ -51,7 +51,7 @@ describe('lightcone', () => {
 
 describe('standard input', () => {
   it('carries a link to simulate, and its trace to check-history', () => {
-    const link = lightcone(['link', '-'], Buffer.from('raft duration=1s\r\n@500ms C1 write x=é', 'utf16le'));
+    const link = lightcone(['link', '-'], Buffer.from('\ufeffraft duration=1s\r\n@500ms C1 write x=é', 'utf16le'));
     const trace = lightcone(['simulate', '-', '--out', '-'], link.stdout);
     expect(JSON.parse(trace.stdout).operations).toMatchObject([{ value: 'é' }]);
     const verdict = lightcone(['check-history', '-', '--model', 'linearizable'], trace.stdout);

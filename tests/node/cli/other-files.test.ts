@@ -16,9 +16,16 @@ describe('a file of another tool', { timeout: 120_000 }, () => {
     expect(lightcone(['draw', '-', '--branch', '3'], DIAGRAM)).toMatchObject({ status: 2, stdout: '' });
   });
 
-  it('may be in Windows-1252', () => {
-    const { stdout } = lightcone(['draw', '-'], Buffer.from('sequenceDiagram\nA->>B: se\xf1al', 'latin1'));
-    expect(stdout).toContain('>señal<');
+  it.each([
+    ['draw', 'sequenceDiagram\nA->>B: se\xf1al', '>se\ufffdal<'],
+    ['draw', '10:00:01 S1 became leader\n10:00:02 S2 gr\xfc\xdft\n10:00:03 S1 rests\n', '>S2<'],
+    ['link', '\xef\xbb\xbfraft duration=2s\n# Elecci\xc3\xb3n \xc3', 'raft_duration=2s'],
+  ])('opens in %s with one warning if it is not UTF-8', (command, bytes, printed) => {
+    const { status, stdout, stderr } = lightcone([command, '-'], Buffer.from(bytes, 'latin1'));
+    expect([status, stdout]).toEqual([0, expect.stringContaining(printed)]);
+    expect(stderr.match(/.*UTF-8.*/g)).toEqual([
+      'warning: standard input: line 2 is not UTF-8, so some letters are lost: save the file as UTF-8',
+    ]);
   });
 
   it('is no log if it is a loosely typed scenario', () => {

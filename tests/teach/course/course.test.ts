@@ -86,7 +86,6 @@ describe('the file of a map', () => {
       ),
     ],
     ['as UTF-16', decoded(Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
-    ['as Windows-1252', decoded(Buffer.from(TEXT, 'latin1'))],
   ])('is the same %s', (_, text) => {
     expect(kindOf(text)).toBe('course');
     expect(read(text)).toEqual(CLEAN);

@@ -1,5 +1,6 @@
 /** A button that opens the browser's file dialog. */
 import { type ComponentProps, useRef } from 'react';
+import { clearNotUtf8 } from '../../../store/not-utf8.ts';
 import { Button } from './button.tsx';
 
 interface FilePickerProps extends Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'disabled' | 'aria-label'> {
@@ -29,7 +30,9 @@ export function FilePicker({ onFiles, disabled, folder, children, ...inputProps 
           const files = [...(currentTarget.files ?? [])];
           // Otherwise choosing the same file again would not be a change.
           currentTarget.value = '';
-          if (files.length > 0) onFiles(files);
+          if (files.length === 0) return;
+          clearNotUtf8();
+          onFiles(files);
         }}
       />
     </>

@@ -1,8 +1,10 @@
 /** The open history and the results of its checks so far, as state for the page. */
 
+import { proxy } from 'comlink';
 import type { Run } from '../../../interop/find-runs.ts';
 import type { HistoryOptions } from '../../../interop/histories/history-content.ts';
 import { connectWorker } from '../../../scheduling/worker.ts';
+import { noteNotUtf8 } from '../../../store/not-utf8.ts';
 import { createJob } from '../../base/workers/job.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import type { HistoryApi, HistoryFindings } from './history-worker.ts';
@@ -49,7 +51,7 @@ export function check(change: Partial<Pick<HistoryState, 'runs' | 'run' | 'optio
       signal,
       onProgress: report,
     });
-    const problem = await call((api) => api.checkRun(run, options));
+    const problem = await call((api) => api.checkRun(run, options, proxy(noteNotUtf8)));
     if (problem !== undefined) throw new Error(problem);
   });
 }

@@ -13,7 +13,7 @@ import { type Run, readRun } from '../../../interop/find-runs.ts';
 import type { HistoryOptions } from '../../../interop/histories/history-content.ts';
 import type { History } from '../../../interop/histories/read-history.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
-import { readFile } from '../../../store/read-file.ts';
+import { type NoteNotUtf8, readFile } from '../../../store/read-file.ts';
 
 export type OperationHistory = Exclude<History, { readonly object: 'txn' }>;
 /** The page draws only the transactions of an anomaly, so the others stay here. */
@@ -43,8 +43,8 @@ export type HistoryApi = typeof api;
 expose(api);
 
 /** Returns why the history cannot be read; undefined: it was checked. */
-async function checkRun(run: Run<File>, options: HistoryOptions): Promise<string | undefined> {
-  const read = await readRun(run, readFile, options);
+async function checkRun(run: Run<File>, options: HistoryOptions, note: NoteNotUtf8): Promise<string | undefined> {
+  const read = await readRun(run, (file, count) => readFile(file, count, note), options);
   if (!read.ok) return read.error;
   const history = read.value;
   if (history.object === 'txn') {

@@ -1,7 +1,9 @@
-/** Shows that a link was repaired, or warnings about a text. It stays until it is closed. */
+/** Shows that a link was repaired, or warnings about a text or a file. It stays until it is closed. */
 
+import { useStore } from 'zustand';
 import * as strings from '#strings/shell.ts';
 import { problemText } from '../../../store/in-english.ts';
+import { clearNotUtf8, notUtf8 } from '../../../store/not-utf8.ts';
 import { type InputNotes, noteInput, useInputNotes } from '../../document/session/input-notes.ts';
 import { Note } from './banner.tsx';
 
@@ -17,7 +19,7 @@ function InputNote({ damage, warnings = [] }: InputNotes) {
     ...(more > 0 ? [strings.moreWarnings(more)] : []),
   ];
   return (
-    <Note label={strings.aboutWhatWasOpened} onClose={() => noteInput()}>
+    <Note label={strings.aboutWhatWasOpened} onClose={close}>
       <p role="status" style={{ whiteSpace: 'pre-line', overflowWrap: 'anywhere' }}>
         {sentences.join('\n')}
       </p>
@@ -25,7 +27,14 @@ function InputNote({ damage, warnings = [] }: InputNotes) {
   );
 }
 
+function close(): void {
+  noteInput();
+  clearNotUtf8();
+}
+
 export function CurrentInputNote() {
   const { notes } = useInputNotes();
-  return notes === undefined ? null : <InputNote {...notes} />;
+  const files = [...useStore(notUtf8)].map(([name, line]) => ({ path: '', message: strings.notUtf8(name, line) }));
+  if (notes === undefined && files.length === 0) return null;
+  return <InputNote damage={notes?.damage} warnings={[...files, ...(notes?.warnings ?? [])]} />;
 }

@@ -1,10 +1,12 @@
 /** Reads a log in a worker, with a timeout for when it makes no progress. */
 
+import { proxy } from 'comlink';
 import * as strings from '#strings/import.ts';
 import { fail, type Problem } from '../../../core/base/result.ts';
 import { STALL_TIMEOUT_MS } from '../../../interop/logs/imported-log.ts';
 import { connectWorker } from '../../../scheduling/worker.ts';
 import { problemText } from '../../../store/in-english.ts';
+import { noteNotUtf8 } from '../../../store/not-utf8.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import type { ImportAnswer, ImportApi, ImportRequest } from './import-worker.ts';
 
@@ -27,7 +29,7 @@ export async function importLog(
     },
   });
   try {
-    return await call((api) => api.read(request));
+    return await call((api) => api.read(request, proxy(noteNotUtf8)));
   } catch (error) {
     if (signal.aborted) return undefined;
     const reason = (error instanceof Error && error.message) || strings.noWorker;

@@ -7,7 +7,7 @@ import { shapeOf } from '../../../interop/logs/plain/shape.ts';
 import { type AnyLog, type LogReading, readAnyLog, readsClocks } from '../../../interop/logs/read-any-log.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
 import { inEnglish } from '../../../store/in-english.ts';
-import { readFile } from '../../../store/read-file.ts';
+import { type NoteNotUtf8, readFile } from '../../../store/read-file.ts';
 
 export interface ImportRequest extends LogReading {
   readonly files: readonly File[];
@@ -27,12 +27,12 @@ export type ImportApi = typeof api;
 expose(api);
 
 /** Reports its progress as a number from 0 to 1. */
-async function read({ files: sources, remembered, ...asked }: ImportRequest): Promise<ImportAnswer> {
+async function read({ files: sources, remembered, ...asked }: ImportRequest, note: NoteNotUtf8): Promise<ImportAnswer> {
   const refused = plainLogTooLarge(sources.reduce((sum, { size }) => sum + size, 0));
   if (refused !== undefined) return { log: fail([{ path: '', message: inEnglish(refused) }]) };
   const files: LogFile[] = [];
   for (const source of sources) {
-    const text = await readFile(source);
+    const text = await readFile(source, undefined, note);
     if (!text.ok) return { log: fail([{ path: '', message: text.error }]) };
     files.push({ path: source.name, text: text.value });
     reportProgress(0);

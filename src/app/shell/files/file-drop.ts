@@ -1,4 +1,5 @@
 /** Opens files that are dropped anywhere on the page, and text that is pasted outside any field, unless the target does. */
+import { clearNotUtf8 } from '../../../store/not-utf8.ts';
 import { useListener } from '../../../views/ui/use-listener.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 
@@ -8,7 +9,9 @@ export function useFileDrops(): void {
   };
   const onDrop = (event: DragEvent) => {
     const files = [...(event.dataTransfer?.files ?? [])];
-    if (files.length === 0 || event.defaultPrevented) return;
+    if (files.length === 0) return;
+    clearNotUtf8();
+    if (event.defaultPrevented) return;
     event.preventDefault();
     // Folder entries are available only during the event.
     const entries = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry());
