@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/staging.ts';
 import { isSameLine } from '../core/sim/staging/written.ts';
+import { rootOf } from './lineage.ts';
 import { plannedRun } from './live.ts';
 import { nextNotice } from './notice.ts';
 import type { Session, SessionStore } from './session.ts';
@@ -28,6 +29,6 @@ export function followRoles(session: SessionStore): void {
 }
 
 function openedScenario({ past, lineage, simulation }: Session) {
-  const start = past.findLastIndex((entry) => entry.lineage !== lineage || entry.isReplaced) + 1;
+  const start = past.findLastIndex((entry) => rootOf(entry.lineage) !== rootOf(lineage) || entry.isReplaced) + 1;
   return (past[start] ?? simulation).scenario;
 }

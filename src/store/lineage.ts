@@ -2,10 +2,18 @@ import { printText } from '../core/scenario/text/print.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 
 /** A run's identity over its edits. Each lineage is saved in its own record, so one run never overwrites another. */
-export type Lineage = { readonly kind: 'lineage' };
+export interface Lineage {
+  /** For a copy: the lineage from which the first copy was made, and the title that this one was given. */
+  readonly copy?: { readonly of: Lineage; readonly title?: string | undefined } | undefined;
+}
 
-export function newLineage(): Lineage {
-  return { kind: 'lineage' };
+export function newLineage(copy?: Lineage['copy']): Lineage {
+  return { copy };
+}
+
+/** A copy has a record of its own, but the step into it is an edit like any other. */
+export function rootOf(lineage: Lineage): Lineage {
+  return lineage.copy?.of ?? lineage;
 }
 
 type Run = Pick<Simulation, 'scenario' | 'protocol'>;

@@ -26,6 +26,7 @@ import {
   type ViewState,
 } from '../story/view/view.ts';
 import { advanceFor, type Stopwatch } from './advance.ts';
+import { type CopyState, placeEdit } from './copy.ts';
 import type { Edit } from './edits.ts';
 import { limitText } from './in-english.ts';
 import type { LastEdit } from './last-edit.ts';
@@ -40,7 +41,7 @@ import type { Told } from './told.ts';
 import { afterEdit, runOf, type StepOptions, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 import { type Reference, referenceOf, restoreReference } from './what-if.ts';
 
-export interface Session extends LiveState, ViewState, PlayState {
+export interface Session extends LiveState, ViewState, PlayState, CopyState {
   /** The page is about a run of this length, as a lesson is. Opening a run does not change it. */
   readonly keepsEnd: boolean;
   /** Increases with each run that is opened, and not with edits. */
@@ -98,13 +99,20 @@ export function createSession(
     ...openedAt(begin(scenario, protocol), 0, undefined, undefined),
     opening: 0,
     keepsEnd: false,
+    isPresenting: false,
   }));
   const context: Context = { getState: store.getState, setState: store.setState, computeEagerly, opened, stopwatch };
-  return Object.assign(store, { ...editing(context), ...undoing(context), ...viewing(context), ...computing(context) });
+  return Object.assign(store, {
+    ...editing(context),
+    ...revising(context),
+    ...undoing(context),
+    ...viewing(context),
+    ...computing(context),
+  });
 }
 
 /** The part of the session that opening a run replaces. */
-type OpenedState = Omit<Session, 'opening' | 'keepsEnd'>;
+type OpenedState = Omit<Session, 'opening' | 'keepsEnd' | 'isPresenting'>;
 
 /** What the groups of actions share. */
 interface Context extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
@@ -128,9 +136,8 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       return;
     }
     // A move continues from the one before, whose keyframes are nearer.
-    const [rewound, same] = settled
-      ? rewind(base, changed.value)
-      : rewind(simulation, changed.value, DRAG_KEYFRAME_WORK);
+    const { scenario, ...copy } = placeEdit(getState(), base, changed.value, options.tried !== undefined);
+    const [rewound, same] = settled ? rewind(base, scenario) : rewind(simulation, changed.value, DRAG_KEYFRAME_WORK);
     const shownUntil = settled ? showsAt : dragHorizon({ ...getState(), simulation: rewound });
     const amended =
       shownUntil === undefined
@@ -146,7 +153,8 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       dragBase: undefined,
       lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario, pressedAt },
       pausesAtEnd: isExact === true,
-      ...afterEdit(getState(), amended, label, options),
+      openCopy: copy.openCopy,
+      ...afterEdit(getState(), amended, label, { ...options, lineage: options.lineage ?? copy.lineage }),
       ...clampView(amended, getState()),
       // In a comparison the old run shows what was replaced, so the notice need not.
       notice: editNotice(notice, amended, label, reference === undefined && same < base.reached ? same + 1 : undefined),
@@ -164,19 +172,27 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     }));
   }
 
+  return { edit, replace } satisfies Partial<SessionActions>;
+}
+
+function revising({ getState, setState }: Context) {
   return {
-    edit,
-    replace,
-    revise: (next, label, options) =>
+    revise: (revised, label, options) => {
+      const before = getState();
+      const { scenario, ...copy } = placeEdit(before, before.simulation, revised.scenario, false);
+      const isPlaced = options?.lineage === undefined;
+      const next = isPlaced && scenario !== revised.scenario ? rewind(revised, scenario)[0] : revised;
       setState(({ selection }) => ({
         simulation: next,
         dragBase: undefined,
-        ...afterEdit(getState(), next, label, options),
+        openCopy: copy.openCopy,
+        ...afterEdit(before, next, label, { ...options, lineage: options?.lineage ?? copy.lineage }),
         ...clampView(next, getState()),
         selection: selection?.kind === 'process' ? selection : undefined,
         comparing: undefined,
         hover: undefined,
-      })),
+      }));
+    },
   } satisfies Partial<SessionActions>;
 }
 
@@ -194,6 +210,8 @@ function undoing({ getState, setState, computeEagerly }: Context) {
     const state = getState();
     const entry = state[from].at(-1);
     if (entry === undefined) return;
+    if (state.isPresenting && !entry.isPresented)
+      return setState({ notice: nextNotice(state.notice, strings.preparedRunStays) });
     const cursor = entry.heldAt ?? state.cursor;
     const run = runOf(entry, state.simulation);
     const live = watchedAt(run, goesOn({ ...state, simulation: run }) && !entry.isReplaced ? cursor : 0);
@@ -232,7 +250,8 @@ function viewing({ getState, setState, computeEagerly, opened }: Context) {
   let opening = 0;
   const open = (state: OpenedState) => {
     opening += 1;
-    setState({ ...state, opening, keepsEnd: getState().keepsEnd }, true);
+    const { keepsEnd, isPresenting } = getState();
+    setState({ ...state, opening, keepsEnd, isPresenting }, true);
   };
   const seek = (at: TrueTime) => {
     const state = getState();
@@ -343,6 +362,7 @@ function openedAt(simulation: Simulation, at: TrueTime, shows: Micros | undefine
     simulation,
     planned: undefined,
     lineage: newLineage(),
+    openCopy: undefined,
     cursor,
     ...firstView(simulation, cursor, shows),
     axis,

@@ -11,6 +11,7 @@ import { CHAPTER_EVENTS, isChapterComplete, spanAt } from '../story/moments/mome
 import { isAtEnd } from '../story/moments/shown-moment.ts';
 import { tellRun, type Wanted } from '../tell/tell-run.ts';
 import { currentChapter } from './chapter.ts';
+import { rootOf } from './lineage.ts';
 import { plannedRun } from './live.ts';
 import type { Session, SessionStore } from './session.ts';
 import type { Told } from './told.ts';
@@ -97,7 +98,7 @@ export function answeredStep(state: Session): UndoEntry | undefined {
 function lastEditOf(state: Session, run: Simulation): UndoEntry | undefined {
   // A run that takes another's place, such as one that a search has found, is no edit of it.
   const isEdit = ({ scenario, lineage, isReplaced }: UndoEntry) =>
-    lineage === state.lineage && !isReplaced && isSameSystem(scenario, run.scenario);
+    rootOf(lineage) === rootOf(state.lineage) && !isReplaced && isSameSystem(scenario, run.scenario);
   const last = state.past.findLast((one) => !isEdit(one) || isAnsweredEdit(run, one.scenario));
   return last && isEdit(last) ? last : undefined;
 }

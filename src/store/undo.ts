@@ -14,6 +14,8 @@ interface StepKind {
   readonly isReplaced?: boolean | undefined;
   /** The index of the thing to try that the step has applied or taken back. */
   readonly tried?: number | undefined;
+  /** It was made in a presentation. Only such steps can be undone there. */
+  readonly isPresented?: boolean | undefined;
 }
 
 export interface StepOptions extends StepKind {
@@ -42,12 +44,16 @@ export interface OpenRun extends LiveState {
   readonly cursor: TrueTime;
 }
 
-export function undoEntryOf(open: OpenRun, label: string, { isReplaced, tried }: StepKind = {}): UndoEntry {
+export function undoEntryOf(
+  open: OpenRun,
+  label: string,
+  { isReplaced, tried, isPresented }: StepKind = {},
+): UndoEntry {
   const { lineage, cursor } = open;
   const simulation = plannedRun(open);
   const { scenario, protocol } = simulation;
   const heldAt = holdAt(scenario, cursor) === undefined ? undefined : cursor;
-  return { scenario, protocol, lineage, simulation, label, heldAt, isReplaced, tried };
+  return { scenario, protocol, lineage, simulation, label, heldAt, isReplaced, tried, isPresented };
 }
 
 /** An entry's run. If it was evicted, the part that it shares with `now` is reused. */
@@ -67,7 +73,10 @@ export function afterEdit(
   label: string,
   { lineage = before.lineage, ...kind }: StepOptions = {},
 ): UndoStacks & Pick<OpenRun, 'lineage'> {
-  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label, kind);
+  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label, {
+    ...kind,
+    isPresented: before.isPresenting,
+  });
   return {
     ...withinMemory(now, { past: [...before.past, entry], future: [] }),
     lineage: hasSameText(entry.scenario, now.scenario) ? before.lineage : lineage,
@@ -75,6 +84,7 @@ export function afterEdit(
 }
 
 interface BeforeEdit extends UndoStacks, OpenRun {
+  readonly isPresenting: boolean;
   readonly dragBase: Simulation | undefined;
 }
 

@@ -20,6 +20,8 @@ export interface Change {
   /** As it was before the edit. */
   readonly line: Line | Mark;
   readonly text: string;
+  /** Before the playhead has reached this time, the text would tell the future. */
+  readonly knownAt: TrueTime;
 }
 
 type Run = Pick<Simulation, 'scenario' | 'protocol'>;
@@ -35,6 +37,7 @@ interface Place {
 }
 
 const MAX_QUOTED = 40;
+const NEVER = Number.POSITIVE_INFINITY;
 
 /** An edit of the processes takes their lines with it. Any other edit rewrites only the lines that it is about. */
 export function rewrittenLines(before: Run, after: Run): readonly Change[] {
@@ -48,7 +51,8 @@ export function rewrittenLines(before: Run, after: Run): readonly Change[] {
     if (successors.some((one) => isSame(targetOf(one), targetOf(line)))) return [];
     const [next] = successors;
     const label = labelOf(before, line);
-    return { line, text: next ? strings.isNow(label, labelOf(after, next)) : strings.wasRemoved(label) };
+    const text = next ? strings.isNow(label, labelOf(after, next)) : strings.wasRemoved(label);
+    return { line, text, knownAt: 0 };
   });
 }
 
@@ -84,15 +88,26 @@ function displaced(line: Line, before: Simulation, after: Simulation): readonly 
   const old = placeOf(before, line);
   if (twin === undefined || old === undefined) return [];
   const now = placeOf(after, twin, newcomers);
-  const text = now === undefined || (now.isMoot && !old.isMoot) ? strings.hasNoTarget(old.label) : tellMove(old, now);
-  return text === undefined ? [] : [{ line, text }];
+  if (now === undefined) {
+    // Its old target would name a process that it never hits now.
+    const label = twin.staged?.condition === undefined ? old.label : labelOf(after, twin);
+    return [{ line, text: strings.hasNoTarget(label), knownAt: NEVER }];
+  }
+  if (now.isMoot && !old.isMoot) return [{ line, text: strings.hasNoTarget(old.label), knownAt: now.at }];
+  const move = tellMove(old, now);
+  return move === undefined ? [] : [{ line, ...move }];
 }
 
-function tellMove(old: Place, now: Place): string | undefined {
-  if (!isSame(old.target, now.target)) return strings.isNowAt(old.label, now.label, timeText(now.at));
-  if (old.at !== now.at) return strings.hasMoved(old.label, timeText(old.at), timeText(now.at));
-  if (old.until === now.until) return undefined;
-  return now.until === undefined ? strings.neverEnds(old.label) : strings.nowEnds(old.label, timeText(now.until));
+/** undefined: the page would show the same times for both. */
+function tellMove(old: Place, now: Place): Omit<Change, 'line'> | undefined {
+  const [from, to] = [timeText(old.at), timeText(now.at)];
+  if (!isSame(old.target, now.target)) return { text: strings.isNowAt(old.label, now.label, to), knownAt: now.at };
+  if (from !== to) return { text: strings.hasMoved(old.label, from, to), knownAt: now.at };
+  if (now.until === undefined)
+    return old.until === undefined ? undefined : { text: strings.neverEnds(old.label), knownAt: NEVER };
+  const end = timeText(now.until);
+  const isSameEnd = old.until !== undefined && timeText(old.until) === end;
+  return isSameEnd ? undefined : { text: strings.nowEnds(old.label, end), knownAt: now.until };
 }
 
 /** undefined: it has no time or no target in this run. The target leaves out `newcomers`, which an edit has added. */
@@ -122,7 +137,7 @@ function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = [])
 function displacedMarks(before: Simulation, after: Simulation): readonly Change[] {
   const eventOf = ({ trace }: Simulation, { event, on }: PlacedMark) =>
     [event, on].map((id) =>
-      typeof id === 'number' ? [trace.at(id), trace.lanes[trace.lane(id)], trace.word(id)] : id,
+      typeof id === 'number' ? [timeText(trace.at(id)), trace.lanes[trace.lane(id)], trace.word(id)] : id,
     );
   const hasWords = ({ isOwn, kind, text }: PlacedMark) =>
     isOwn && text !== '' && ['say', 'title', 'note', 'name', 'label'].includes(kind);
@@ -133,13 +148,11 @@ function displacedMarks(before: Simulation, after: Simulation): readonly Change[
       if (!after.scenario.marks?.some((one) => isSame(one, line))) return [];
       const words = abridged(old.text, MAX_QUOTED);
       const now = placedMarks(after).find(({ written }) => isSame(written, line));
-      if (now === undefined) return { line, text: strings.wordsAreLost(words) };
+      if (now === undefined) return { line, text: strings.wordsAreLost(words), knownAt: NEVER };
       if (isSame(eventOf(before, old), eventOf(after, now))) return [];
-      const at = timeText(now.at);
-      return {
-        line,
-        text: old.at === now.at ? strings.wordsOnOther(words, at) : strings.wordsMoved(words, timeText(old.at), at),
-      };
+      const [from, to] = [timeText(old.at), timeText(now.at)];
+      const text = from === to ? strings.wordsOnOther(words, to) : strings.wordsMoved(words, from, to);
+      return { line, text, knownAt: now.at };
     });
 }
 

@@ -35,6 +35,32 @@ test('a shared link has a title, asks its question, and hides the rest until it 
   await expect(question).toHaveCount(0);
 });
 
+test('the question stays through an edit, and comes back in a link that hides nothing', async ({ page }) => {
+  const question = page.getByTestId('link-question');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/raft/start-up~t=400&ask=%22Stop_the_cluster%22');
+  await known(page);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(page).toHaveURL(/asked=/);
+  await page.reload();
+  await expect(question).toHaveText('Stop the cluster');
+  await expect(page.getByRole('button', { name: 'Skip to the result' })).toBeVisible();
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = await page.getByTestId('link').inputValue();
+  await page.getByLabel('Question for this moment').fill('Why');
+  await page.getByRole('tab', { name: 'Embed' }).click();
+  await expect(page.getByLabel('HTML code')).toHaveValue(/ask=%22Why%22/);
+  await page.getByRole('tab', { name: 'Link' }).click();
+  await expect(page.getByLabel('Question for this moment')).toHaveValue('Why');
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await known(page);
+  await expect(question).toHaveText('Stop the cluster');
+  await expect(page.getByRole('button', { name: /(Skip to|Show) the result/ })).toHaveCount(0);
+});
+
 test('playing lifts the question of a gallery link', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~t=3000&ask=%22Who_is_next%3F%22');
   await known(page);

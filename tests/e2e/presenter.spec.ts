@@ -46,6 +46,22 @@ async function scan(code: Locator): Promise<string> {
   return decodeQR({ width, height, data: pixels });
 }
 
+test('a window of notes steers only its own presentation', async ({ page, context }) => {
+  const other = await context.newPage();
+  for (const tab of [other, page]) {
+    await tab.goto('./#/raft/leader-crashes~t=0');
+    await known(tab);
+    await tab.keyboard.press('l');
+    await expect(tab.getByRole('main', { name: 'Presentation' })).toBeVisible();
+  }
+  const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('n')]);
+  await notes.locator('section p').first().waitFor();
+  await notes.getByRole('button', { name: 'Step on' }).click();
+  await expect.poll(() => time(page)).toBeGreaterThan(0.1);
+  expect(await time(other)).toBe(0);
+  await Promise.all([other.close(), notes.close()]);
+});
+
 test('a clicker steps through a lesson, and the notes say what comes next', async ({ page, context }) => {
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/5');
   await expect(page.getByRole('complementary', { name: /^Lesson/ })).toBeVisible();

@@ -1,6 +1,6 @@
 /** A press is stored as it was made. A fault follows a role or an event on request, and no edit changes it silently. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, leader, more, onStage, open, test, tool } from './lab.ts';
+import { expect, expectClean, known, leader, more, onStage, open, skipToResult, test, tool } from './lab.ts';
 
 const clip = (page: Page) => page.locator('[data-fault="0"]').first();
 const press = (page: Page, name: string | RegExp) =>
@@ -59,6 +59,10 @@ test('a plot gives pressed faults roles, and an edit that then changes their tar
   await onStage(page, 'S4').click();
   await press(page, 'Isolate');
   const notice = page.getByRole('complementary', { name: 'Also changed by your edit' });
+  // It would give away who leads at 0.7 s.
+  await known(page);
+  await expect(notice).toBeHidden();
+  await skipToResult(page);
   await expect(notice).toContainText(/“S4 is down” is now “S[1235] is down”, at 0\.700 s/);
   await expectClean(page, '[aria-label="Also changed by your edit"]');
   await notice.getByRole('button', { name: 'Undo' }).press('Enter');

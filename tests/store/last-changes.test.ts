@@ -79,6 +79,24 @@ it('names words that have moved', () => {
   expect(told(setSeed(3))).toEqual([expect.stringMatching(/^Your words “Elected” have moved from 0\.168 s to /)]);
 });
 
+it('does not report a move that is too small to be seen', () => {
+  const { told } = opened('network delay=5ms', 'mark say at="first step role role=leader" text="Elected"');
+  expect(told(setNetwork({ delay: [5001, 5001] }))).toEqual([]);
+});
+
+it('knows from which time on a change tells no future', () => {
+  const { told, session, run } = opened('when "step role role=leader" pause S1');
+  told(earlyCrash);
+  expect(lastChanges(session.getState()).map(({ knownAt }) => knownAt)).toEqual([run().scenario.faults[0].at]);
+});
+
+it('names a fault that waits in vain as its clip does, without the leader that it would have hit', () => {
+  const { told } = opened('@1ms crash S2', '@1ms crash S3', 'when "step role role=leader" crash leader after=1us');
+  const [text] = told(addFault({ kind: 'crash', process: 'S4', at: 1000 }));
+  expect(text).toMatch(/leader.*no longer happens/i);
+  expect(text).not.toMatch(/S\d/);
+});
+
 it('gives roles to the added faults in one step, and leaves those that the run was opened with', () => {
   const { session, told, faults } = opened('@500ms..510ms pause S4');
   told(addFault({ kind: 'crash', process: 'S4', at: 700_000 }));

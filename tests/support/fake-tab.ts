@@ -27,6 +27,8 @@ export interface Tab {
   readonly globals: Readonly<Record<string, unknown>>;
   /** Tells the page of an event, e.g. `pagehide`. */
   fire(event: string, fields?: object): void;
+  /** Runs each of its page's intervals once. */
+  tick(): Promise<unknown>;
   /** Its page is gone, and what that held. */
   unload(): void;
 }
@@ -71,7 +73,10 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
   const fire = (event: string, fields: object = {}) => {
     for (const listener of listeners.get(event) ?? []) listener(fields);
   };
+  const intervals = new Set<() => unknown>();
   const globals = {
+    setInterval: (act: () => unknown) => intervals.add(act) && act,
+    clearInterval: (act: () => unknown) => intervals.delete(act),
     location,
     history,
     addEventListener: (event: string, listener: () => void) =>
@@ -84,6 +89,7 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
     document: {
       documentElement: { dataset: {}, hasAttribute: () => false },
       getElementById: () => null,
+      querySelector: () => null,
       activeElement: null,
       body: null,
     },
@@ -92,7 +98,9 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
     entries,
     globals,
     fire,
+    tick: () => Promise.all([...intervals].map((act) => act())),
     unload: () => {
+      intervals.clear();
       listeners.clear();
       for (const name of own) taken.delete(name);
     },

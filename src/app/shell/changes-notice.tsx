@@ -3,12 +3,14 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/changed-lines.ts';
 import { close, undo } from '#strings/shell.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { lastChanges } from '../../store/last-changes.ts';
 import { plannedRun } from '../../store/live.ts';
+import type { Change } from '../../story/changed-lines.ts';
 import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { Button } from '../base/controls/button.tsx';
 import { session, useSession } from '../document/session/session.ts';
+import { useVeil } from '../document/session/veil.ts';
 import styles from './notices.module.css';
 
 const SHOWN_MS = 15_000;
@@ -17,14 +19,21 @@ const MAX_SENTENCES = 3;
 interface Step {
   /** Stands for its step of Undo. */
   readonly before: Scenario;
-  readonly texts: readonly string[];
+  readonly changes: readonly Change[];
 }
 
 /** `first`: the scenario before the edit that made the page load this code. */
 export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; readonly isAtTop: boolean }) {
-  const [steps, hide] = useSteps(first);
+  const [steps, forget] = useSteps(first);
   const [isRead, setRead] = useState(false);
-  const texts = [...new Set(steps.toReversed().flatMap((step) => step.texts))];
+  const isVeiled = useVeil() !== undefined;
+  const changes = steps.toReversed().flatMap((step) => step.changes);
+  // While the future is hidden, a change is told once the playhead has reached it.
+  const shownUntil = useSession(({ cursor }) =>
+    isVeiled ? Math.max(0, ...changes.map(({ knownAt }) => knownAt).filter((at) => at <= cursor)) : Infinity,
+  );
+  const texts = [...new Set(changes.filter(({ knownAt }) => knownAt <= shownUntil).map(({ text }) => text))];
+  const hide = () => forget(shownUntil);
   const text = texts.join(' ');
   useTimeout(text !== '' && !isRead && SHOWN_MS, hide, [text]);
   if (text === '') return null;
@@ -33,7 +42,9 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
     hide();
   };
   const undoAll = () => {
-    while (session.getState().past.some(({ scenario }) => scenario === steps[0]?.before)) session.undo();
+    const { past } = session.getState();
+    const index = past.findIndex(({ scenario }) => scenario === steps[0]?.before);
+    for (let count = index < 0 ? 0 : past.length - index; count > 0; count -= 1) session.undo();
     end();
   };
   return (
@@ -63,8 +74,8 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
   );
 }
 
-/** The edits whose changes are shown, oldest first, and the function that hides them. */
-function useSteps(first: Scenario): readonly [readonly Step[], () => void] {
+/** The edits whose changes are shown, oldest first, and the function that drops those known by a time. */
+function useSteps(first: Scenario): readonly [readonly Step[], (until: TrueTime) => void] {
   const [steps, setSteps] = useState(() => stepsSince(first));
   const before = useSession(({ past }) => past.at(-1)?.scenario);
   const ended = useSession((state) => {
@@ -74,15 +85,21 @@ function useSteps(first: Scenario): readonly [readonly Step[], () => void] {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the changes are read again when the run has ended
   useEffect(() => {
     const state = session.getState();
-    const texts = lastChanges(state).map(({ text }) => text);
+    const changes = lastChanges(state);
     const isUndone = state.future.length > 0;
     const isDone = (step: Step) => state.past.some(({ scenario }) => scenario === step.before);
     setSteps((old) => {
       const kept = old.filter((step) => isDone(step) && (isUndone || step.before !== before));
-      return before && texts.length > 0 ? [...kept, { before, texts }] : kept;
+      return before && changes.length > 0 ? [...kept, { before, changes }] : kept;
     });
   }, [before, ended]);
-  return [steps, () => setSteps([])];
+  const forget = (until: TrueTime) =>
+    setSteps((old) =>
+      old
+        .map((step) => ({ ...step, changes: step.changes.filter(({ knownAt }) => knownAt > until) }))
+        .filter(({ changes }) => changes.length > 0),
+    );
+  return [steps, forget];
 }
 
 /** The edits that were followed by another one while this code was loading. */
@@ -93,6 +110,6 @@ function stepsSince(first: Scenario): readonly Step[] {
     const { simulation, lineage = state.lineage } = state.past[index + 1] ?? {};
     if (start < 0 || index < start || simulation === undefined) return [];
     const changes = lastChanges({ ...state, simulation, lineage, past: state.past.slice(0, index + 1) });
-    return changes.length === 0 ? [] : { before, texts: changes.map(({ text }) => text) };
+    return changes.length === 0 ? [] : { before, changes };
   });
 }

@@ -6,3 +6,5 @@ export const backToOld = 'Back to the old run';
 export const rename = 'rename';
 export const cannotBeRead = (name: string, reason: string) => `${name} cannot be read: ${reason}`;
 export const longestRun = (length: string) => `The run stops here: ${length} is the limit for one run.`;
+export const copyOf = (title: string) => `Copy of “${title}”`;
+export const preparedRunStays = 'That would change the run that you prepared. End the presentation first.';

@@ -39,6 +39,8 @@ export const theViewHasFailed = (what: string, message: string) => `The ${what} 
 export const titleOf = (value: string) => `Lightcone: ${value}`;
 export const theme = (theme: string) => `Theme: ${theme}`;
 export const storageIsFull = 'This browser’s storage is full, so your latest work may be lost.';
+export const oldTabBlocksStorage =
+  'Another tab has an earlier version of the lab open. Close or reload that tab to get to your saved runs. Your edits here are kept meanwhile.';
 export const storageIsNotAvailable = 'This browser’s storage is not available, so your latest work may be lost.';
 export const theClaimIsBroken = (broken: string) => `. The claim ${broken} is broken`;
 export const savedWorkCannotBeRead =

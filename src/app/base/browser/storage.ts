@@ -4,7 +4,10 @@ import { askToPersist } from './persist.ts';
 /** `sessionStorage` belongs to one tab and survives its reloads. */
 type Storage = 'localStorage' | 'sessionStorage';
 
-type Refusal = 'full' | 'not available';
+/** `blocked`: a tab of an earlier release holds the database open. */
+type Refusal = 'full' | 'blocked' | 'not available';
+
+export class BlockedError extends Error {}
 
 /** Why the browser has refused some of the user's work: `localStorage` or the database of runs, and either of them. */
 export const notSaved = createStore<Partial<Record<'local' | 'database' | 'reason', Refusal | undefined>>>(() => ({}));
@@ -12,7 +15,8 @@ export const notSaved = createStore<Partial<Record<'local' | 'database' | 'reaso
 /** Without an `error`, all work has been written there. */
 export function noteRefusal(where: 'local' | 'database', error?: unknown): void {
   const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
-  const refusal = error === undefined ? undefined : isFull ? 'full' : 'not available';
+  const other = error instanceof BlockedError ? 'blocked' : 'not available';
+  const refusal = error === undefined ? undefined : isFull ? 'full' : other;
   if (notSaved.getState()[where] === refusal) return;
   const now = { ...notSaved.getState(), [where]: refusal };
   notSaved.setState({ ...now, reason: now.local ?? now.database });

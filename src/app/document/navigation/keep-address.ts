@@ -1,14 +1,16 @@
 import { kindOfLink } from '../../../core/scenario/link/link-kind.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
+import { notSaved, writeWaiting } from '../../base/browser/storage.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { getOpen, hasNewHash } from '../open/open.ts';
 import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
-import { keepRuns } from '../saving/autosave.ts';
+import { keepRuns, saveAgain } from '../saving/autosave.ts';
 import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
 import { keepPlace } from '../saving/left-at.ts';
 import { saveOpenFields } from '../saving/open-fields.ts';
 import { keepUndo } from '../saving/undo-history.ts';
+import { useLinkQuestion } from '../session/link-question.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 
@@ -45,11 +47,15 @@ export function keepAddress(): () => void {
   const stopWatching = useUi.subscribe((now, before) => {
     if (now.figure !== before.figure || now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
   });
+  const stopAsking = useLinkQuestion.subscribe((now, before) => {
+    if (before.question !== undefined && now.question === undefined) writeSoon();
+  });
   const onLeave = () => {
     saveOpenFields();
     clearTimeout(timer);
     const hash = currentHash();
     stashUnsaved(session.getState());
+    writeWaiting();
     if (timer !== undefined || unsaved.size > 0 || (session.getState().playing && getOpen().savedId)) write();
     storeAddressChanges(hash);
     keepView();
@@ -59,13 +65,15 @@ export function keepAddress(): () => void {
     keepPlace();
     keepUndo();
   };
-  const onHide = () => document.hidden && keepView();
+  // The user may have made room in another tab, and come back only to close this one.
+  const onHide = () => (document.hidden ? keepView() : notSaved.getState().reason === 'full' && void saveAgain());
   addEventListener('visibilitychange', onHide);
   addEventListener('pagehide', onLeave);
   addEventListener('pageshow', clearAddressChanges);
   return () => {
     unsubscribe();
     stopWatching();
+    stopAsking();
     clearTimeout(timer);
     removeEventListener('visibilitychange', onHide);
     removeEventListener('pagehide', onLeave);

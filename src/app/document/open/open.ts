@@ -138,7 +138,7 @@ export const showLesson = (lesson: OpenLesson): void => store.setState({ lesson 
 
 export function setPresenting(isPresenting: boolean): void {
   useUi.setState({ isStepwise: isPresenting });
-  session.setState({ isResultHidden: false });
+  session.setState({ isResultHidden: false, isPresenting, openCopy: undefined });
   store.setState({ isPresenting });
 }
 
@@ -163,7 +163,7 @@ export function closePageRun(): void {
   // While the session changes hands, neither the page nor the workbench takes that for an edit.
   store.setState({ pageRun: undefined, savedId });
   useUi.setState({ ...view, popover: undefined });
-  session.setState({ ...state, notice: undefined }, true);
+  session.setState({ ...state, notice: undefined, isPresenting: getOpen().isPresenting }, true);
   store.setState({ setAside: undefined });
 }
 

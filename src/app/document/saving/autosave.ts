@@ -2,7 +2,7 @@
 
 import { newId } from '../../base/browser/new-id.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
-import { writeWaiting } from '../../base/browser/storage.ts';
+import { notSaved, writeWaiting } from '../../base/browser/storage.ts';
 import { getOpen } from '../open/open.ts';
 import { session } from '../session/session.ts';
 import { contentOf, noteEdits, noteRecord, noteWork, type UnsavedRun, unsaved, type Work, workOf } from './edited.ts';
@@ -15,6 +15,18 @@ let writing: Promise<void> | undefined;
 session.subscribe((now, before) => {
   if (now.opening !== before.opening) unlockRun();
 });
+
+/** Another tab, or the user outside the browser, may make room at any time, and no event tells of it. */
+const RETRY_MS = 2000;
+let retry: ReturnType<typeof setInterval> | undefined;
+
+function retryWhileFull(): void {
+  const { local, database } = notSaved.getState();
+  clearInterval(retry);
+  if (local === 'full' || database === 'full') retry = setInterval(saveAgain, RETRY_MS);
+}
+notSaved.subscribe(retryWhileFull);
+retryWhileFull();
 
 /** Resolves when all edits so far have been written. */
 export async function keepRuns(): Promise<void> {

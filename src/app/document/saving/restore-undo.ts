@@ -42,8 +42,10 @@ function withTexts(steps: readonly StoredStep[], shown: string): readonly Step[]
   });
 }
 
-function stacksOf(now: Session, { records }: StoredUndo, past: readonly Step[], future: readonly Step[]) {
-  const lineages = records.map((_, index) => (index === 0 ? now.lineage : newLineage()));
+function stacksOf(now: Session, { records, related }: StoredUndo, past: readonly Step[], future: readonly Step[]) {
+  const lineages = records.map((_, index) =>
+    index === 0 ? now.lineage : newLineage(related?.includes(index) ? { of: now.lineage } : undefined),
+  );
   const entriesOf = (steps: readonly Step[]) =>
     steps.map((step) => entryOf(step, lineages[step.lineage] ?? now.lineage, now.simulation)).reverse();
   const stacks = { past: entriesOf(past), future: entriesOf(future) };

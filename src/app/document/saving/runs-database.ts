@@ -4,7 +4,15 @@ import * as strings from '#strings/shell.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { isLesson } from '../../../teach/lesson/is-lesson.ts';
 import { newId } from '../../base/browser/new-id.ts';
-import { keep, noteRefusal, notSaved, PLACE_PREFIX, RUNS, withTimeout } from '../../base/browser/storage.ts';
+import {
+  BlockedError,
+  keep,
+  noteRefusal,
+  notSaved,
+  PLACE_PREFIX,
+  RUNS,
+  withTimeout,
+} from '../../base/browser/storage.ts';
 import {
   asCopy,
   type Content,
@@ -23,6 +31,12 @@ interface Schema extends DBSchema {
   runs: { key: string; value: SavedRun; indexes: { edited: number } };
 }
 
+/**
+ * Version 2 has the records of version 1. Releases that deleted the oldest runs beyond 100 ask for version 1, so their
+ * tabs can no longer open the database.
+ */
+const DATABASE_VERSION = 2;
+
 let opened: Promise<IDBPDatabase<Schema>> | undefined;
 
 /** The cached connection. It is reopened after a failure, because storage may have become available again. */
@@ -31,15 +45,27 @@ function database(): Promise<IDBPDatabase<Schema>> {
     opened = undefined;
   };
   opened ??= withTimeout(openRuns(forget));
-  opened.catch(forget);
+  opened.catch((error) => error instanceof BlockedError || forget());
   return opened;
 }
 
+/** While another tab blocks the new version, this fails at once. Waiting runs are saved as soon as that tab lets go. */
 async function openRuns(forget: () => void): Promise<IDBPDatabase<Schema>> {
-  return openDB<Schema>(RUNS, 1, {
-    upgrade: (fresh, _, __, transaction) => {
+  const blocked = Promise.withResolvers<never>();
+  const opening = openDB<Schema>(RUNS, DATABASE_VERSION, {
+    upgrade: (runs, oldVersion, _, transaction) => {
       handled(transaction);
-      fresh.createObjectStore('runs', { keyPath: 'id' }).createIndex('edited', 'edited');
+      if (oldVersion === 0) runs.createObjectStore('runs', { keyPath: 'id' }).createIndex('edited', 'edited');
+    },
+    blocked: () => {
+      const error = new BlockedError();
+      noteRefusal('database', error);
+      blocked.reject(error);
+      const resume = (runs?: IDBPDatabase<Schema>) => {
+        opened = runs && Promise.resolve(runs);
+        return recoverStashed();
+      };
+      void opening.then(resume, () => resume());
     },
     blocking: (_, __, event) => {
       (event.target as IDBDatabase).close(); // a newer version is waiting to upgrade in another tab
@@ -47,6 +73,7 @@ async function openRuns(forget: () => void): Promise<IDBPDatabase<Schema>> {
     },
     terminated: forget,
   });
+  return Promise.race([opening, blocked.promise]);
 }
 
 /** Moves stashed runs into the database. Those that it refuses stay, and the page warns. */

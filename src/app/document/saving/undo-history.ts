@@ -2,7 +2,7 @@
 import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { printCommented } from '../../../core/scenario/text/comments.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
-import type { Lineage } from '../../../store/lineage.ts';
+import { type Lineage, rootOf } from '../../../store/lineage.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
@@ -26,6 +26,8 @@ export interface StoredUndo {
   readonly text: string;
   /** For each lineage, that run's first. */
   readonly records: readonly Pick<Work, 'id' | 'revision'>[];
+  /** The indices of the lineages of which that run is a copy, or that are other copies of it. */
+  readonly related?: readonly number[];
   /** The nearest step comes first. */
   readonly past: readonly StoredStep[];
   readonly future: readonly StoredStep[];
@@ -45,6 +47,7 @@ export function keepUndo(): void {
     version: VERSION,
     text,
     records: lineages.map(workOf).map(({ id, revision }) => ({ id, revision })),
+    related: lineages.flatMap((one, index) => (index > 0 && rootOf(one) === rootOf(lineage) ? index : [])),
     past: storedSteps(past, text, lineages),
     future: storedSteps(future, text, lineages),
   };

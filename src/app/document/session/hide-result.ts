@@ -5,7 +5,7 @@ import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { isWordedSheet } from '../../../core/sim/strokes/stroke-lines.ts';
 import { currentChapter } from '../../../store/chapter.ts';
-import type { Lineage } from '../../../store/lineage.ts';
+import { type Lineage, rootOf } from '../../../store/lineage.ts';
 import { plannedRun } from '../../../store/live.ts';
 import type { Session } from '../../../store/session.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
@@ -46,7 +46,7 @@ export function hideResult(decidedAt?: TrueTime): void {
 export function hidePressedResult(): void {
   const state = session.getState();
   if (!mayHide(state)) return;
-  const first = firstPress(state.lineage);
+  const first = firstPress(rootOf(state.lineage));
   first.steps = Math.min(state.past.length, first.steps);
   hideUntil((now) => now.cursor > state.cursor && hasPassedLastMoment(now));
 }
@@ -54,7 +54,7 @@ export function hidePressedResult(): void {
 /** For a run that is opened with presses. `trustsLines`: lines that no gallery run has count as presses too. */
 export function hideOpenedResult({ hidesResult }: LinkView, trustsLines: boolean): void {
   const state = session.getState();
-  if (hidesResult) firstPress(state.lineage).steps = 0;
+  if (hidesResult) firstPress(rootOf(state.lineage)).steps = 0;
   const { ownFaults, ownRequests } = originOf(plannedRun(state));
   const hasPress = hidesResult || (trustsLines && ownFaults.length + ownRequests.length > 0);
   if (hasPress && mayHide(state) && !hasPassedLastMoment(state)) hideUntil(hasPassedLastMoment);
@@ -63,7 +63,7 @@ export function hideOpenedResult({ hidesResult }: LinkView, trustsLines: boolean
 /** A scenario does not say which of its lines were pressed, so a link says that some were. */
 export function pressPairs(): LinkView {
   const state = session.getState();
-  const hasPress = state.past.length >= firstPress(state.lineage).steps;
+  const hasPress = state.past.length >= firstPress(rootOf(state.lineage)).steps;
   return hasPress && !isFigureOfGalleryRun(useUi.getState().shownPane) ? { hidesResult: true } : {};
 }
 

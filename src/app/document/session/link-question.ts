@@ -1,4 +1,4 @@
-/** The question that a link asks about its moment. The rest of the run is hidden until the playhead moves on. */
+/** The question of the link that opened the run, and the one that is typed for a new link. */
 import { create } from 'zustand';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
@@ -6,26 +6,34 @@ import { hideResult } from './hide-result.ts';
 import { session } from './session.ts';
 
 interface Asked {
-  readonly question: string | undefined;
-  /** The run has not gone past the question's moment yet. */
-  readonly isOpen: boolean;
+  readonly question?: string | undefined;
+  /** Nothing has been edited, and the run has not gone past the question's moment. The rest of it is hidden. */
+  readonly isOpen?: boolean;
+  /** In Share. It takes the place of `question` there. */
+  readonly typed?: string;
 }
 
-export const useLinkQuestion = create<Asked>(() => ({ question: undefined, isOpen: false }));
+export const useLinkQuestion = create<Asked>(() => ({}));
 
 let stopWatching = () => {};
 
-/** The question stays in view beside its answer. An edit or another run takes it away. */
-export function askLinkQuestion({ at, question }: LinkView): void {
-  closeLinkQuestion();
+session.subscribe((now, before) => {
+  if (now.opening === before.opening) return;
+  stopWatching();
+  useLinkQuestion.setState({}, true);
+});
+
+/** The question stays until the user closes it, or opens another run. */
+export function askLinkQuestion({ at, question, asked }: LinkView): void {
+  stopWatching();
+  useLinkQuestion.setState({ question: question ?? asked, isOpen: question !== undefined });
   if (at === undefined || question === undefined) return;
   session.play(false);
-  useLinkQuestion.setState({ question, isOpen: true });
   hideResult(at + 1);
   stopWatching = session.subscribe((now, before) => {
-    if (now.opening !== before.opening || !isSameScenario(now.simulation.scenario, before.simulation.scenario))
-      closeLinkQuestion();
-    else if (now.cursor > at && useLinkQuestion.getState().isOpen) useLinkQuestion.setState({ isOpen: false });
+    if (now.cursor <= at && isSameScenario(now.simulation.scenario, before.simulation.scenario)) return;
+    stopWatching();
+    useLinkQuestion.setState({ isOpen: false });
   });
 }
 
@@ -34,8 +42,17 @@ export function closeLinkQuestion(): void {
   useLinkQuestion.setState({ question: undefined, isOpen: false });
 }
 
-/** The address keeps an open question, so that a reload gives nothing away. */
-export function questionPairs(): LinkView {
-  const { question, isOpen } = useLinkQuestion.getState();
-  return isOpen && question !== undefined ? { question } : {};
+export function typeQuestion(typed: string): void {
+  useLinkQuestion.setState({ typed });
+}
+
+/** The address keeps an open question open, so that a reload gives nothing away. */
+export function questionPairs({ question, isOpen }: Asked = useLinkQuestion.getState()): LinkView {
+  if (question === undefined) return {};
+  return isOpen ? { question } : { asked: question };
+}
+
+/** The question of a link that Share makes. */
+export function sharedQuestion(state: Asked): LinkView {
+  return state.typed === undefined || state.typed === state.question ? questionPairs(state) : { question: state.typed };
 }

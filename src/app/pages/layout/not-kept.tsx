@@ -15,11 +15,17 @@ export function NotKept() {
   const { reason, local } = useStore(notSaved);
   // What `localStorage` has refused ends with the page.
   useListener('beforeunload', local !== undefined && ((event) => event.preventDefault()));
-  return reason === undefined ? null : <Warning key={`${reason} ${local}`} isFull={reason === 'full'} />;
+  return reason === undefined ? null : <Warning key={`${reason} ${local}`} reason={reason} />;
 }
 
+const WARNINGS = {
+  full: strings.storageIsFull,
+  blocked: strings.oldTabBlocksStorage,
+  'not available': strings.storageIsNotAvailable,
+} as const;
+
 /** Once closed, it stays closed until the state of the storage changes. */
-function Warning({ isFull }: { readonly isFull: boolean }) {
+function Warning({ reason }: { readonly reason: keyof typeof WARNINGS }) {
   const [isClosed, setClosed] = useState(false);
   const isPresenting = useOpen((open) => open.isPresenting);
   const isOnYours = useOpen(({ page }) => page.kind === 'yours');
@@ -27,8 +33,8 @@ function Warning({ isFull }: { readonly isFull: boolean }) {
   return (
     <Note label={strings.aboutStorage} onClose={() => setClosed(true)}>
       <p role="alert">
-        {isFull ? strings.storageIsFull : strings.storageIsNotAvailable} <SaveAllButton />{' '}
-        {isFull && !isOnYours && (
+        {WARNINGS[reason]} <SaveAllButton />{' '}
+        {reason === 'full' && !isOnYours && (
           <a className={controls.button} href="#/yours">
             {strings.chooseWhatToDelete}
           </a>

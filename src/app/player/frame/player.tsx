@@ -158,13 +158,13 @@ function Parts(props: PartsProps) {
   );
   return (
     <ToolsPlace value={toolsPlace}>
+      <Question />
       <section
         className={styles.card}
         aria-label={strings.figure}
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
         {props.above}
-        <Question />
         <ShowsPress value>{words && path === undefined && <Head>{words}</Head>}</ShowsPress>
         <WayBack />
         <Beside column={props.beside}>

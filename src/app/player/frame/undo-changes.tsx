@@ -7,7 +7,6 @@ import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { getOpen } from '../../document/open/open.ts';
 import { startOver } from '../../document/saving/start-over.ts';
 import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
@@ -29,12 +28,12 @@ function SinceMount({ to }: UndoChangesProps) {
       ? simulation
       : begin(to.scenario, to.protocol);
   });
-  const [isSaved] = useState(() => to === undefined && getOpen().savedId !== undefined);
+  const [prepared] = useState(() => (to === undefined ? session.getState().lineage : undefined));
   const isChanged = !isWrittenAlike(useScenario(), original.scenario);
   const restore = () => {
     closePopover();
     session.select(undefined);
-    startOver(original, isSaved);
+    startOver(original, prepared === session.getState().lineage ? undefined : prepared);
   };
   return isChanged ? <UndoButton onClick={restore} /> : null;
 }

@@ -9,7 +9,7 @@ import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { originOf } from '../../../story/origin.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
-import { mayHaveRuns, noteRefusal } from '../../base/browser/storage.ts';
+import { mayHaveRuns, noteRefusal, notSaved } from '../../base/browser/storage.ts';
 import { firstRun, openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { WORKBENCH_ADDRESS } from '../../document/navigation/open-run.ts';
 import type { Entry } from '../../document/open/current-run.ts';
@@ -47,7 +47,7 @@ export async function savedRunRoute(
     ({ readSavedRun }) => readSavedRun(id, entry.at),
     () => strings.pageNotLoaded,
   );
-  if (typeof kept === 'string') noteRefusal('database', kept);
+  if (typeof kept === 'string' && notSaved.getState().database === undefined) noteRefusal('database', kept);
   if (typeof kept !== 'object')
     return named === undefined ? undefined : () => brokenPage(hash, kept ?? strings.thisRunIsNot);
   if (!kept.ok) return () => ({ kind: 'broken', failure: kept.error, hash });
@@ -97,7 +97,8 @@ export async function linkRoute(hash: string, isStart: boolean): Promise<Route> 
     showLinkView(view);
     // The faults of a written scenario are its author's, and a link to a tab is about the whole run.
     const { pane, tab } = useUi.getState();
-    hideOpenedResult(view, tab === 'guide' && isFigureOfGalleryRun(pane));
+    // A student's answer hides nothing from the teacher.
+    if (view.asked === undefined) hideOpenedResult(view, tab === 'guide' && isFigureOfGalleryRun(pane));
     return { ...WORKBENCH, hasEarlierRuns };
   };
 }

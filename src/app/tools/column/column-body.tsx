@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { howToPress } from '#strings/controls.ts';
 import { allSettings, settings } from '#strings/topic-controls.ts';
 import * as strings from '#strings/workbench.ts';
+import { rootOf } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { originOf } from '../../../story/origin.ts';
@@ -121,6 +122,6 @@ function StartOver() {
 
 /** After a reload the address no longer names the gallery run, but Undo still knows that the edits began there. */
 function galleryStart({ past, lineage }: Session): Subject | undefined {
-  const first = past.find((step) => step.lineage === lineage);
+  const first = past.find((step) => rootOf(step.lineage) === rootOf(lineage));
   return first && originOf(first).gallery && !originOf(first).isEdited ? first : undefined;
 }

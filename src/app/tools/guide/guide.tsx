@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/guide.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
+import { rootOf } from '../../../store/lineage.ts';
 import { answerWanted } from '../../../store/telling.ts';
 import { isWarning } from '../../../story/warnings.ts';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
@@ -80,7 +81,9 @@ function Tries({ isFolded }: { readonly isFolded: boolean }) {
 function useIsOwnEdit(): boolean {
   const tries = useTries();
   const scenario = useScenario();
-  const last = useSession(({ past, lineage }) => (past.at(-1)?.lineage === lineage ? past.at(-1) : undefined));
+  const last = useSession(({ past, lineage }) =>
+    past.slice(-1).find((step) => rootOf(step.lineage) === rootOf(lineage)),
+  );
   const hasAnswer = useSession((state) => answerWanted(state) !== undefined);
   const isEdited = useSession(
     ({ past, simulation }) => past[0] !== undefined && !isWrittenAlike(past[0].scenario, simulation.scenario),

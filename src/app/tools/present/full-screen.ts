@@ -3,6 +3,7 @@
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { stopPresenting, usePresenting } from '../../document/open/presenting.ts';
 import { closePath, closePopover, openDialog, useUi } from '../../document/session/ui.ts';
+import { PRESENTATION } from './channel.ts';
 
 /** While true, leaving full screen is treated as a press of Escape. */
 let isFullScreen = false;
@@ -44,5 +45,5 @@ function lockEscape(): void {
 
 export function openNotes(): void {
   isFullScreen = false; // opening a window leaves full screen, which must not end the presentation
-  window.open(pageAddress('?notes'), 'lightcone-notes', 'width=760,height=640');
+  window.open(pageAddress(`?notes=${PRESENTATION}`), `lightcone-notes-${PRESENTATION}`, 'width=760,height=640');
 }

@@ -8,8 +8,9 @@ import controls from '../../../views/ui/controls.module.css';
 import { useListener } from '../../../views/ui/use-listener.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { RichText } from '../../base/controls/rich-text.tsx';
+import { openChannel } from './channel.ts';
 import styles from './notes-page.module.css';
-import { openChannel, type Remote, type Slide } from './slides.ts';
+import type { Remote, Slide } from './slides.ts';
 
 const KEYS: Readonly<Record<string, Remote['kind']>> = {
   PageDown: 'next',

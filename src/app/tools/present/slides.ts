@@ -14,6 +14,7 @@ import { currentVeil } from '../../document/session/veil.ts';
 import { goToStep, restoreStep, reveal, showAnswer } from '../lessons/lessons.ts';
 import { questionsIn } from '../lessons/reveal.ts';
 import { stepNames } from '../lessons/step-scenario.ts';
+import { openChannel } from './channel.ts';
 
 /** The state sent to the notes window. It does not include the run. */
 export interface Slide {
@@ -39,12 +40,6 @@ interface Notes {
 }
 
 export const useNotes = create<Notes>(() => ({ isOpen: false, sentences: [] }));
-
-const CHANNEL = 'lightcone.presenter';
-
-export function openChannel(): BroadcastChannel {
-  return new BroadcastChannel(CHANNEL);
-}
 
 /** Goes to the next or previous lesson step or, without a lesson, to the next or previous moment. */
 export function turnSlide(by: 1 | -1): void {

@@ -10,6 +10,7 @@ import { listedTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { sharedAddress } from '../../document/open/shared-address.ts';
+import { typeQuestion, useLinkQuestion } from '../../document/session/link-question.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { WordsField } from '../../player/marks/words-field.tsx';
 import { useShownFigure } from '../../player/picture/watching.ts';
@@ -27,8 +28,7 @@ const StepPreview = lazy(async () => (await import('./previews.tsx')).StepPrevie
 
 export function LinkPanel({ lesson, wasPlaying }: TabProps) {
   const figure = useShownFigure();
-  const [question, setQuestion] = useState('');
-  const { place, address, select } = useStart(lesson, figure, !wasPlaying, question);
+  const { place, address, select } = useStart(lesson, figure, !wasPlaying);
   const [keepsLanguage, setKeepsLanguage] = useState(false);
   if (!address.ok) return <NoAddress reason={address.error} isRun={lesson === undefined} />;
   const link = sharedAddress(address.value, keepsLanguage ? `?lang=${LANGUAGE}` : '');
@@ -40,7 +40,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
         <SelectField {...select} />
         <KeepLanguage value={keepsLanguage} onChange={setKeepsLanguage} />
       </div>
-      {lesson === undefined && <Words question={question} onAsk={setQuestion} />}
+      {lesson === undefined && <Words />}
       <div className={styles.beside}>
         <div className={styles.preview}>
           {lesson === undefined ? <RunPreview at={place} /> : <StepPreview lesson={lesson.lesson} step={place ?? 0} />}
@@ -53,7 +53,8 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
 }
 
 /** The title is saved with the run. The question is only in the link. */
-function Words({ question, onAsk }: { readonly question: string; readonly onAsk: (question: string) => void }) {
+function Words() {
+  const question = useLinkQuestion((state) => state.typed ?? state.question ?? '');
   const title = useSession(({ simulation }) => listedTitle(simulation.scenario, simulation.protocol));
   return (
     <div className={styles.words}>
@@ -68,7 +69,7 @@ function Words({ question, onAsk }: { readonly question: string; readonly onAsk:
         value={question}
         placeholder={strings.questionHint}
         maxLength={MAX_QUESTION_LENGTH}
-        onSave={onAsk}
+        onSave={typeQuestion}
       />
     </div>
   );

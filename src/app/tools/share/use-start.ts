@@ -5,6 +5,7 @@ import * as strings from '#strings/share.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import type { Choice } from '../../../views/ui/tabs.tsx';
 import { pressPairs } from '../../document/session/hide-result.ts';
+import { sharedQuestion, useLinkQuestion } from '../../document/session/link-question.ts';
 import { useSession } from '../../document/session/session.ts';
 import { timelinePairs } from '../../document/session/timeline-view.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -19,26 +20,28 @@ interface Start {
   readonly select: SelectFieldProps<string>;
 }
 
-/** `isAtPlayhead`: a run opens there until the user chooses another place. With a `question` it opens paused. */
-export function useStart(
-  shared: SharedLesson | undefined,
-  view: string | undefined,
-  isAtPlayhead: boolean,
-  question = '',
-): Start {
+/** `isAtPlayhead`: a run opens there until the user chooses another place. With a question it opens paused. */
+export function useStart(shared: SharedLesson | undefined, view: string | undefined, isAtPlayhead: boolean): Start {
+  const { question = '', asked = '' } = sharedQuestion(useLinkQuestion());
   const scenario = useSession(({ simulation }) => simulation.scenario);
   const protocol = useSession(({ simulation }) => simulation.protocol);
   const cursor = useSession((state) => Math.round(state.cursor));
   const times = useTimes(cursor);
   const [chosen, onChange] = useState<string>();
-  const value = chosen ?? ((isAtPlayhead || question !== '') && shared === undefined ? String(cursor) : '');
+  const value =
+    chosen ?? ((isAtPlayhead || question !== '' || asked !== '') && shared === undefined ? String(cursor) : '');
   const place = value === '' && question === '' ? undefined : Number(value);
   const address = useMemo(
     () =>
       shared === undefined
-        ? runAddress({ scenario, protocol }, place, view, { ...timelinePairs(), ...pressPairs(), question })
+        ? runAddress({ scenario, protocol }, place, view, {
+            ...timelinePairs(),
+            ...(asked === '' && pressPairs()),
+            question,
+            asked,
+          })
         : lessonAddress(shared, place),
-    [shared, scenario, protocol, place, view, question],
+    [shared, scenario, protocol, place, view, question, asked],
   );
   const steps = shared?.lesson.steps.map((_, step) => ({ id: String(step), title: strings.step(step + 1) }));
   const choices = [

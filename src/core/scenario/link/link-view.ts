@@ -20,6 +20,8 @@ export interface LinkView {
   readonly events?: readonly number[];
   /** The sender's question about the time `at`. What follows is hidden. */
   readonly question?: string;
+  /** A question that the sender has worked on. It is shown, and nothing is hidden. */
+  readonly asked?: string;
   /** The run has presses of the sender's, so its result is hidden until it has happened. */
   readonly hidesResult?: true;
 }
@@ -40,6 +42,7 @@ export function viewPairs({
   clocks,
   events,
   question,
+  asked,
   hidesResult,
 }: LinkView): readonly string[] {
   return [
@@ -53,6 +56,7 @@ export function viewPairs({
     ...(events ? [`events=${events.join('-')}`] : []),
     ...(hidesResult ? ['hide=result'] : []),
     ...(question ? [`ask=${encodeFragment(quoted(question))}`] : []),
+    ...(asked ? [`asked=${encodeFragment(quoted(asked))}`] : []),
   ];
 }
 
@@ -86,7 +90,9 @@ export function decodeView(pairs: readonly string[]): LinkView {
   const moment = values.get('moment') ?? '';
   const numbered = /^[1-9]\d{0,3}$/.test(moment) ? { moment: Number(moment) } : {};
   const question = readQuestion(values.get('ask') ?? '');
+  const asked = readQuestion(values.get('asked') ?? '');
   return {
+    ...(asked !== '' && { asked }),
     ...(at <= MAX_DURATION ? { at, ...(question !== '' && { question }) } : numbered),
     ...(isView ? { view: view.text } : {}),
     ...(values.get('hide') === 'result' && { hidesResult: true }),

@@ -1,6 +1,7 @@
 /**
- * A law that tries to lose work: random edits, drafts, renames, resets, imports, reloads, second tabs and a full storage.
- * Whatever was made and not deleted must be in the browser, or in the file that its warning offered.
+ * A law that tries to lose work: random edits, drafts, renames, resets, imports, reloads, second tabs, a full storage,
+ * presentations and things to try. Whatever was made and not deleted must be in the browser, or in the file that its
+ * warning offered.
  */
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
@@ -25,6 +26,7 @@ const PAGE_CODE = [
   () => import('../../../../src/app/pages/your-runs/export-all.ts'),
   () => import('../../../../src/app/pages/your-runs/yours-page.tsx'),
   () => import('../../../../src/app/tools/class-answers/stored-sheets.ts'),
+  () => import('../../../../src/app/tools/guide/press-try.ts'),
   // Last, because the sheets have a `readEntries` too.
   () => import('../../../../src/app/pages/practice/drafts.ts'),
 ];
@@ -83,6 +85,22 @@ async function reload(world, page) {
     expect(steps(after), 'the steps of Undo').toEqual(before.steps);
 }
 
+/** A new version that is no work itself, and must not take the place of the one before it. */
+function tried(world, { session }) {
+  const before = session.getState().simulation.scenario;
+  return { before, after: { ...before, seed: before.seed + 1, notes: newWord(world) }, outcome: '' };
+}
+
+function present(world, page, pick: number) {
+  page.setPresenting(true);
+  // An Undo too many must not take back what was prepared.
+  for (const isEdit of [pick % 2 === 0, pick % 3 === 0, false, true]) {
+    if (isEdit) page.session.edit(() => tried(world, page).after, 'tried');
+    else page.session.undo();
+  }
+  page.setPresenting(false);
+}
+
 async function withSavedRun(page, pick: number, act: (run) => unknown) {
   const runs = (await page.saved()).filter(({ text }) => versionIn(text) !== '' && !text.startsWith('lesson:'));
   if (runs.length > 0) await act(runs[pick % runs.length]);
@@ -112,8 +130,13 @@ const WRITES = {
 const ACTIONS = {
   ...WRITES,
   ...LESSON_ACTIONS,
+  present,
+  'press a thing to try': (world, page) => {
+    const one = tried(world, page);
+    page.pressTry(one, [one], 'tried');
+  },
   undo: (world, page) =>
-    ['found', 'Undo my changes'].includes(page.session.getState().past.at(-1)?.label)
+    ['found', 'Undo my changes', 'tried'].includes(page.session.getState().past.at(-1)?.label)
       ? page.session.undo()
       : change(world, page, page.session.undo),
   'start over': (_, page) => {
@@ -171,9 +194,10 @@ const ACTIONS = {
     world.full = [['database'], ['local'], ['database', 'local']][pick % 3];
     world.wasFull = true;
   },
+  // The room is made elsewhere, so nothing tells this page.
   'make room': async (world, page) => {
     world.full = [];
-    await page.saveAgain();
+    await page.tab.tick();
     expect(page.notSaved.getState().reason).toBeUndefined();
   },
 };
@@ -242,6 +266,17 @@ async function play(steps): Promise<void> {
 
 /** Cases that random runs have found. */
 const FOUND = [
+  // A copy that has been given a name is prepared work itself.
+  [
+    ['press a thing to try', 0, 0],
+    ['name', 0, 0],
+    ['press a thing to try', 0, 0],
+  ],
+  [
+    ['name', 0, 0],
+    ['edit', 0, 0],
+    ['present', 0, 1],
+  ],
   // A map that storage refused is written later, after another tab has saved its own under the same id.
   [
     ['duplicate the tab', 0, 0],

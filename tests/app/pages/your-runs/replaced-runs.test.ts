@@ -77,17 +77,13 @@ it('the solution of a task leaves the attempt saved', async () => {
   expect((await page.saved()).map(({ text }) => /crash|partition/.exec(text)?.[0])).toEqual(['partition', 'crash']);
 });
 
-it.each([
-  ['the run of a page', false, ['Mine']],
-  ["a run of the user's own", true, ['Before', 'Mine']],
-])('starting over from %s leaves the edits saved', async (_, isOwn, kept) => {
+it('starting over from the run of a page leaves the edits saved', async () => {
   const page = await load(newTab());
-  if (isOwn) await page.edit('Before');
   const original = page.session.getState().simulation;
   await page.edit('Mine');
-  (await import('../../../../src/app/document/saving/start-over.ts')).startOver(original, isOwn);
+  (await import('../../../../src/app/document/saving/start-over.ts')).startOver(original);
   await page.saved();
-  expect(await page.kept()).toEqual(kept);
+  expect(await page.kept()).toEqual(['Mine']);
   await page.edit('Later');
   expect(await page.kept()).toEqual(['Later', 'Mine']);
 });
