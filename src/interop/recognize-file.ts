@@ -40,7 +40,7 @@ export async function recognizeFile(
   const head = await read(HEAD_BYTES);
   const first = recognizeBytes(head);
   // A document may have its diagram or picture at the end, and a log may begin with megabytes of zero bytes.
-  const mayTellMore = first.ok ? first.value.kind === 'document' : head.every((byte) => byte === 0);
+  const mayTellMore = first.ok ? ['document', 'unknown'].includes(first.value.kind) : head.every((byte) => byte === 0);
   const file = mayTellMore && head.length === HEAD_BYTES ? recognizeBytes(await read(MAX_PLAIN_LOG_BYTES)) : first;
   if (!file.ok) return file;
   const { kind, head: text } = file.value;

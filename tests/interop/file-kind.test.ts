@@ -131,6 +131,7 @@ describe('a file is recognized', () => {
   const kindOfFile = async (name: string, text: string) =>
     (await recognizeFile(name, async (count) => Buffer.from(text).subarray(0, count))).value?.kind;
   const PICTURE = '<svg width="4" data-run="lightcone-run:1:0:A."></svg>';
+  const TIKZ = '\\begin{tikzpicture}\n\\end{tikzpicture}%\n% lightcone-run:1:0:A.\n';
   const LONG = '<p>Orders are held first.</p>\n'.repeat(10_000);
 
   it.each([
@@ -138,6 +139,10 @@ describe('a file is recognized', () => {
     ['picture', 'a', () => `<?xml version="1.0"?>\n<!-- see <a href="b">b</a> -->\n${PICTURE}`],
     ['picture', 'a', () => `<html>${LONG}${PICTURE}`],
     ['picture', 'a', () => `# Orders\n\n${PICTURE}`],
+    ['picture', 'a', () => `Our figure:\n${TIKZ}`],
+    ['picture', 'a', () => `# Notes\r\n\r\n\`\`\`latex\r\n${TIKZ.replace(/^/gm, '  ')}\`\`\``],
+    ['picture', 'a', () => `${'Orders are held first.\n'.repeat(20_000)}${TIKZ}`],
+    ['plain-log', 'a', () => `${LOG}\n10:00:09 S1 is at 5 % lightcone-run:1:0:A.`],
     ['sequence', 'a', () => `<html>${LONG}<pre class="mermaid">\nsequenceDiagram\nA-&gt;&gt;B: ask\n</pre>`],
     ['sequence', 'a', () => `<html><svg class="icon"></svg>\n${DIAGRAM}`],
     ['scenario', 'a', () => 'Raft\n100ms crash S1\n200ms crash S2\n300ms restart S1'],

@@ -13,6 +13,8 @@ const TEX_HEAD = 16 * 1024;
 const TAG = /<!--.*?(?:-->|$)|<(?:\w+:)?(\w+)[\s>]/gs;
 /** The lab's SVG inside HTML or Markdown. */
 const INLINE_PICTURE = new RegExp(`<svg\\s[^<>]{0,2000}=["']${RUN_START}`);
+/** The lab's TikZ picture inside any text. */
+const TEX_COMMENT = new RegExp(`^[ \\t]*% ?${RUN_START}\\d`, 'm');
 
 const NAMES = { svg: 'an SVG image', page: 'a page', png: 'a PNG image', pdf: 'a PDF document', tex: 'a TeX file' };
 
@@ -32,7 +34,8 @@ export function pictureKind(bytes: Uint8Array): keyof typeof NAMES | undefined {
   const text = textOf(bytes).trimStart();
   if (/^[%\\]/.test(text) && /\\begin\{tikzpicture\}|\\documentclass/.test(text.slice(0, TEX_HEAD))) return 'tex';
   if (text.startsWith('<') && rootOf(text) === 'svg') return 'svg';
-  return INLINE_PICTURE.test(text) ? 'page' : undefined;
+  if (INLINE_PICTURE.test(text)) return 'page';
+  return TEX_COMMENT.test(text) ? 'tex' : undefined;
 }
 
 function rootOf(markup: string): string | undefined {

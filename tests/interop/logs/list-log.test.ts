@@ -67,3 +67,12 @@ it.each([
 ])('leaves the history %s a history', (lines) => {
   expect(kindOf(lines.replaceAll('|', '\n'))).toBe('history');
 });
+
+it.each([
+  ['P1 sends a note to P2\nclock now: [1, 0]\nP2 receives it from P1\nclock now: [1, 1]', []],
+  ['Process 1:\n  send, clock [1, 0]\nProcess 2:\n  receive, clock [1, 1]', []],
+  ['P1 sends\nP1 clock [1, 0]\nP2 receives\nP2 clock [1, 1]\nbye', [5]],
+  ['P2 sends\nP1 sends\nclock [1, 0]\nP2 sends\nP2 receives, clock [1, 1]', [1, 4]],
+])('counts a line above a clock as read if it gives the event its process or its words: %j', (text, lines) => {
+  expect(parseLog(text).value.unread).toMatchObject({ count: lines.length, ...(lines[0] && { first: lines[0] }) });
+});

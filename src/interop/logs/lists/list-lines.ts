@@ -12,6 +12,8 @@ export interface ListLine {
   /** The words speak of a clock. */
   readonly isCalledClock: boolean;
   readonly line: number;
+  /** An earlier line that gave it its process or its words. */
+  readonly lineAbove?: number | undefined;
 }
 
 const MAX_COLUMNS = 1_000;
@@ -80,7 +82,7 @@ export function keyOf(name: string): string {
 function linesIn(text: string): readonly ListLine[] {
   const found: ListLine[] = [];
   /** A clock may stand below the line that names its process and its event. */
-  let above: { readonly host: string; readonly words: string } | undefined;
+  let above: { readonly host: string; readonly words: string; readonly line: number } | undefined;
   for (const [index, whole] of text.split('\n').entries()) {
     const own = whole.slice(0, MAX_COLUMNS).trim().replace(/\s+/g, ' ');
     if (own.startsWith('#') || NO_EVENT.test(own)) continue;
@@ -88,12 +90,14 @@ function linesIn(text: string): readonly ListLine[] {
     const lists = all.length === 1 && /\bbefore\b/i.test(own) ? [] : all;
     const named = writerOf(own) ?? BY_ID.exec(own)?.[1] ?? SUBJECT.exec(own)?.[1];
     if (lists.length === 0) {
-      if (named !== undefined) above = { host: named, words: deedOf(own) === undefined ? '' : own };
+      if (named !== undefined) above = { host: named, words: deedOf(own) === undefined ? '' : own, line: index + 1 };
       continue;
     }
     const host = named ?? above?.host ?? FIRST_WORD.exec(own)?.[1];
     const isBelow = above !== undefined && keyOf(above.host) === keyOf(host ?? '') && deedOf(own) === undefined;
-    if (host !== undefined) found.push(lineOf(host, lists, isBelow ? `${above?.words} ${own}` : own, index + 1));
+    const words = isBelow ? `${above?.words} ${own}` : own;
+    const lineAbove = isBelow || named === undefined ? above?.line : undefined;
+    if (host !== undefined) found.push({ ...lineOf(host, lists, words, index + 1), lineAbove });
     above = above && named === undefined ? { ...above, words: '' } : undefined;
   }
   return found;

@@ -53,7 +53,7 @@ export function* matchLists(written: string): Generator<number, Result<MatchedLo
     });
     return { label: '', events, uncounted: irregular(run.flatMap(({ uncounted }) => uncounted ?? [])) };
   });
-  const read = new Set(lines.map(({ line }) => line));
+  const read = new Set(lines.flatMap(({ line, lineAbove }) => [line, lineAbove]));
   const isJson = /^\s*\[\s*\{|^\s*\{\s*\n/.test(written);
   const unread = written
     .split('\n')

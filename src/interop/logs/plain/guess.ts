@@ -4,10 +4,12 @@ import { knownTime } from './known-words.ts';
 import { hashicorpMember } from './known-writers.ts';
 import { type Line, overlap, textOf } from './line.ts';
 import { FILE_IS_PROCESS, isBuiltIn, keyOf } from './log-hints.ts';
+import { instantIn } from './merge.ts';
 import { namedWriters } from './named-writers.ts';
 import { MEANINGS, type Rule } from './plain-log.ts';
 import { statementOf } from './role-phrases.ts';
 import { tally } from './sample.ts';
+import { tableOf, writerInRow } from './tables.ts';
 import { fieldsOf, hasStem, nounOf, type Token, tokensOf, WORD } from './tokens.ts';
 import { isProcessNoun, OWN_KEYS, PROCESS_KEYS, QUANTITY } from './vocabulary.ts';
 
@@ -27,11 +29,25 @@ const LAST_RANK = 4;
 
 export function guessRules(samples: readonly (readonly Line[])[], refused: readonly Rule[]): Rule[] {
   const lines = samples.flat();
-  const atPlaces = guessProcess(lines);
+  const guessed = guessProcess(lines);
+  const atPlaces = isData(guessed, samples) ? [] : guessed;
   const byFile = samples.length > 1 && samples.every((sample) => hasOneWriter(sample, atPlaces));
   const process = byFile ? [FILE_IS_PROCESS, ...atPlaces] : [...atPlaces, ...guessSentences(lines, atPlaces)];
   const allowed = process.filter((rule) => !isBuiltIn(rule) || !findsRefused(rule, refused, lines));
   return [...allowed, ...guessTicks(samples), ...KNOWN];
+}
+
+/** A number that nothing calls a process is mere data if several files have the same ones at the same time. */
+function isData(rules: readonly Rule[], samples: readonly (readonly Line[])[]): boolean {
+  const isBare = (rule: Rule) =>
+    rule.by === 'place' &&
+    rule.form === '#' &&
+    (rule.label ? !isProcessNoun(rule.label) : /[,;|]/.test(rule.opens ?? ''));
+  if (samples.length < 2 || rules.length === 0 || !rules.every(isBare) || tableOf(samples.flat())) return false;
+  const values = samples.flatMap((lines) => [...new Set(valuesOf(rules, lines))]);
+  const times = samples.map((lines) => lines.flatMap((line) => instantIn(line, knownTime)?.value ?? []));
+  const lastStart = Math.max(...times.map((own) => Math.min(...own)));
+  return new Set(values).size < values.length && times.every((own) => Math.max(...own) > lastStart);
 }
 
 /** A word that the user has refused as a process does not come back by another rule. */
@@ -157,11 +173,14 @@ interface Form {
 /** The commonest form of line, and the other forms that name the same processes. */
 function guessPlaces(lines: readonly Line[]): Rule[] {
   const forms = new Map<string, Form>();
+  const table = tableOf(lines);
   for (const line of lines) {
-    const token = likelyWriter(line);
-    if (token === undefined) continue;
+    const headed = table && writerInRow(line, table);
+    const token = headed ?? likelyWriter(line);
+    // Under any other heading, a number is data.
+    if (token === undefined || (table && !headed && token.form === '#' && !isNamed(token))) continue;
     const rule = placeRule(token);
-    const form = forms.get(keyOf(rule)) ?? { rule, isNamed: isNamed(token), values: [] };
+    const form = forms.get(keyOf(rule)) ?? { rule, isNamed: headed !== undefined || isNamed(token), values: [] };
     forms.set(keyOf(rule), form);
     form.isLibrary ||= isLibraryMember(line, token);
     form.isNamed ||= form.isLibrary;

@@ -4,6 +4,9 @@ import type { PlainLog, Rule } from './plain-log.ts';
 import type { Entry } from './sections.ts';
 import { isProcessNoun } from './vocabulary.ts';
 
+/** A file's own writer begins fewer of its lines than this share with the name of another process. */
+const MENTIONS = 0.3;
+
 /** Changes the entries' hosts. `member` is the only one that a library's phrases name. */
 export function settleHosts(
   entries: readonly Entry[],
@@ -29,6 +32,25 @@ export function settleHosts(
   const aliases = aliasesOf(hosts, rules);
   if (aliases.size > 0) for (const entry of written) entry.host = aliases.get(entry.host ?? '') ?? entry.host;
   return 'lines';
+}
+
+/** Changes the entries' hosts: a file that names no process, or only now and then one of other files, is a process. */
+export function settleNamelessFiles(entries: readonly Entry[], paths: readonly string[]): void {
+  const names = fileNames(paths);
+  const files = [
+    ...Map.groupBy(
+      entries.filter(({ isAside }) => !isAside),
+      ({ file }) => file,
+    ).values(),
+  ];
+  const isNamed = (own: readonly Entry[]) =>
+    own.filter(({ host }) => host !== undefined).length >= MENTIONS * own.length;
+  const known = new Set(files.filter(isNamed).flatMap(hostsOf));
+  if (known.size === 0) return;
+  for (const own of files) {
+    if (isNamed(own) || !hostsOf(own).every((host) => known.has(host))) continue;
+    for (const entry of own) entry.host = names[entry.file];
+  }
 }
 
 export function hostsOf(entries: readonly Entry[]): string[] {

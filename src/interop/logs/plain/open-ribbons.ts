@@ -26,5 +26,7 @@ export function markOpenRibbons(reigns: readonly Reign[]): void {
 
 function replaces(later: Reign, { ribbon, group }: Reign): boolean {
   const isSameGroup = group === undefined || later.group === undefined || group === later.group;
+  // A chain has both a head and a master, which arranges it.
+  if ((later.ribbon.title === 'head') !== (ribbon.title === 'head')) return false;
   return isSameGroup && later.ribbon.host !== ribbon.host && (later.ribbon.term ?? Infinity) >= (ribbon.term ?? 0);
 }

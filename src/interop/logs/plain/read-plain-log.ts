@@ -7,7 +7,7 @@ import { MAX_LOG_EXECUTIONS, MAX_LOG_HOSTS } from '../imported-log.ts';
 import { refusal, reporting } from '../reading.ts';
 import { finderOf } from './find.ts';
 import { guessRules, soleMember } from './guess.ts';
-import { hostsOf, settleHosts, sortedHosts } from './hosts.ts';
+import { hostsOf, settleHosts, settleNamelessFiles, sortedHosts } from './hosts.ts';
 import { settleParts } from './joined-parts.ts';
 import { hasFileRule, NO_HINTS, rulesInForce } from './log-hints.ts';
 import { entriesOf, groupSections, mergeByTime } from './merge.ts';
@@ -56,6 +56,7 @@ export function* readPlainLog(
   const mayBeJoined = files.length === 1 && sections[0]?.length === 1 && !hasFileRule(rules);
   const hasParts = mayBeJoined && (yield* reporting(settleParts(entries, finderOf(rules, 'time')), () => FIRST_PASS));
   const lanesFrom = hasParts ? 'lines' : settleHosts(entries, paths, rules, soleMember(samples.flat()));
+  if (files.length > 1 && lanesFrom === 'lines' && !hasFileRule(hints.refused)) settleNamelessFiles(entries, paths);
   if (hostsOf(entries).length > MAX_LOG_HOSTS) return tooMany('processes', MAX_LOG_HOSTS);
   const groups = groupSections(sections, paths);
   if (groups.length > MAX_LOG_EXECUTIONS) return tooMany('executions', MAX_LOG_EXECUTIONS);

@@ -31,6 +31,12 @@ const FAILOVER_ENDS = /[+-](?:failover-end|failover-abort|switch-master)/;
 const RESTARTS = /\b(?:restart|reboot)(?:s|ed|ing)?\b/i;
 const DIES = /\b(?:shut(?:s|ting)? ?down|kill(?:ed|ing)?|crash(?:es|ed|ing)?|exiting)\b/i;
 const STEPS_DOWN = /\b(?:step(?:s|ped|ping)? ?down|lost leadership|leadership lost|no longer (?:the |a )?leader)\b/i;
+/** Whoever has the leader's key, lock or lease leads, in any system. */
+const LEADERS_LOCK = '(?:leader(?:ship)?|master) (?:key|lock|lease)';
+const GIVES_UP = anyOf([
+  String.raw`\b(?:(?:releas|remov|delet)(?:e[sd]|ing)|g[ai]v(?:es?|ing) up|lost) (?:the |its |my )?${LEADERS_LOCK}\b`,
+  String.raw`\b${LEADERS_LOCK} (?:is |was )?(?:released|removed|deleted|lost)\b`,
+]);
 
 /** Spares most lines the other tests. */
 const MAY_START = /start|reboot|version|initial|configuration|Log4j/i;
@@ -50,6 +56,7 @@ export function isStart(line: Line, host: string, { logsAll, program }: Writer):
 export function isEnd(line: Line, { host, role }: RoleChange, { logsAll, program }: Writer): boolean {
   if (stopsProgram(line, program)) return true;
   if (STOPS.test(textOf(line, line.message)) || FAILOVER_ENDS.test(line.text)) return true;
+  if (role === 'leader' && isDoneBy(line, host, GIVES_UP, true)) return true;
   return !logsAll && (isDoneBy(line, host, DIES) || (role !== 'follower' && isDoneBy(line, host, STEPS_DOWN, true)));
 }
 
@@ -57,7 +64,7 @@ const FROM_LEADER = /\bfrom\W{1,3}(?:leader|primary|master)|\bleader\W{0,3}(?:[-
 
 /** Whether the line says that its writer has led until now. */
 export function isStepDown(line: Line): boolean {
-  return [STEPS_DOWN, FROM_LEADER, RESIGNS].some((pattern) => pattern.test(line.text));
+  return [STEPS_DOWN, FROM_LEADER, RESIGNS, GIVES_UP].some((pattern) => pattern.test(line.text));
 }
 
 const FILLER = /^(?:is|was|am|has|been|being|got|just|now|and|so|then|gracefully|i|we|it|leader|candidate)$/i;

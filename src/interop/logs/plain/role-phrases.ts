@@ -21,7 +21,13 @@ export interface Statement extends Span {
 
 const ANY_ROLE = '(?:leader|candidate|follower)';
 const ROLE = `(?:state_?)?(?<role>${ANY_ROLE})`;
-const ROLE_OR_TITLE = `(?:state_?)?(?<role>${ANY_ROLE}|primary|secondary|backup|master|coordinator)`;
+const TITLES = 'primary|secondary|backup|master|coordinator';
+/** These have other uses too, so they count only at the end of a clause: not in "head of the queue" or "replica set". */
+const CHAIN_ROLES = 'head|middle|tail';
+const OTHER_ROLES = 'replica|standby|slave|observer|witness|arbiter|sequencer';
+const CLAUSE_ENDS =
+  '(?= ?(?:$|[^\\w -]|- )| (?:node|server|now|in|at|for|after|and|as|because|with|of (?:the )?chain)\\b)';
+const ROLE_OR_TITLE = `(?:state_?)?(?<role>${ANY_ROLE}|${TITLES}|(?:${CHAIN_ROLES}|${OTHER_ROLES})${CLAUSE_ENDS}|(?:${OTHER_ROLES})(?= of ))`;
 const QUOTE = String.raw`[\s[('":]{0,3}`;
 const MEMBER = String.raw`(?<member>[\w.:-]{0,80}\w)`;
 const CHANGE = '(?:convert|chang|switch|transition|transit|transform|turn|revert|promot|mov)(?:e|s|es|ed|ing)?';
@@ -44,8 +50,8 @@ const PHRASES = [
     String.raw`\b(?:accept|recogni[sz]e|acknowledge)(?:s|e?d) ${MEMBER} as (?:the )?(?:new )?(?<role>leader)\b`,
   ]),
   ...phrases('plain', [
-    String.raw`\b(?:bec[oa]mes?|becoming|now(?<=(?:^|is |am |'m |[\]:] {1,4})now)|turn(?:s|ed)|elected(?: as)?(?! a )|(?:takes over|up|initiali[sz]ed|start(?:s|ed|ing)) as) (?:a |the )?(?:new )?${QUOTE}${ROLE_OR_TITLE}\b`,
-    String.raw`(?:\bI(?: am|'m)(?: the)?|(?<=\d\]? )is the|\b(?:pro|de)moted (?:(?:it)?self )?to) (?:new )?${ROLE_OR_TITLE}\b`,
+    String.raw`\b(?:bec[oa]mes?|becoming|now(?<=(?:^|is |am |'m |[\]:] {1,4})now)|turn(?:s|ed)|elected(?: as)?(?! a )|(?:takes over|up|initiali[sz]ed|start(?:s|ed|ing)) as) (?:an? |the )?(?:new )?${QUOTE}${ROLE_OR_TITLE}\b`,
+    String.raw`(?:\bI(?: am|'m)(?: the)?|(?<=\d\]? )is the|\b(?:pro|de)moted (?:(?:it)?self )?to(?: an?| the)?) (?:new )?${ROLE_OR_TITLE}\b`,
     String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status|(?:it)?self) )?(?:from {1,4}\S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
     String.raw`\bfrom(?<=\b(?:${CHANGE}|state|role)\b.{1,40}) ${QUOTE}${ANY_ROLE}\W? to ${QUOTE}${ROLE}\b`,
     String.raw`\b(?:(?:won|wins?) (?:the )?election|election won)\b`,
@@ -58,7 +64,7 @@ const PHRASES = [
   ]),
 ];
 
-const HAS_ROLE = new RegExp(`${ANY_ROLE}|elect|primary|secondary|backup|master|coordinator`, 'i');
+const HAS_ROLE = new RegExp(`${ANY_ROLE}|elect|${TITLES}|${CHAIN_ROLES}|${OTHER_ROLES}`, 'i');
 const DOUBTS =
   'not|cannot|never|no|fail(?:s|ed)?|unable|if|when|until|before|whether|will|would|should|may|might|can|could|must|attempt(?:s|ing)?|try|tries|trying|wants?|wait(?:s|ing)?|about|ready|another|other|someone|that|who|nobody';
 const DOUBT = new RegExp(

@@ -1,8 +1,10 @@
 /** Follows each process's role through an execution, as far as its lines say. */
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Writable } from '../../../core/base/writable.ts';
+import { lastBeforeDowntime } from './downtime.ts';
 import { type Finder, finderOf } from './find.ts';
 import { type Line, textOf } from './line.ts';
+import { instantIn } from './merge.ts';
 import { markOpenRibbons, type Reign } from './open-ribbons.ts';
 import { hasSamePid, type Program, programOf } from './own-program.ts';
 import type { PlainExecution, Role, RoleChange } from './plain-log.ts';
@@ -10,12 +12,15 @@ import { type Doubt, doubtIn, groupOf, isEnd, isStart, isStepDown } from './role
 import { type Reading, roleFinder } from './role-finder.ts';
 import type { Statement } from './role-phrases.ts';
 import { type Entry, LINES_PER_SLICE } from './sections.ts';
+import type { Instant } from './times.ts';
 
 type Roles = Pick<PlainExecution, 'roles' | 'mixedRoles'>;
 
 /** What a process's lines have said so far. */
 interface Process {
   ribbon?: Writable<RoleChange> | undefined;
+  /** The ribbon's entries, from the last one that states its role. */
+  lines: number[];
   /** The ribbon waits for a line that shows whether it has lasted. */
   doubt?: Doubt | undefined;
   /** The roles to which it has logged a change. */
@@ -36,10 +41,12 @@ interface Process {
 export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonly string[]): Pieces<Roles> {
   const roles: RoleChange[] = [];
   const reigns: Reign[] = [];
-  const processes = new Map<string, Process>(hosts.map((host) => [host, { logged: new Set() }]));
+  const processes = new Map<string, Process>(hosts.map((host) => [host, { logged: new Set(), lines: [] }]));
   const findRole = roleFinder(log, hosts);
   const findTerm = finderOf(log.rules, 'term');
   const findPointedTerm = finderOf(log.hints.rules, 'term');
+  const findTime = finderOf(log.rules, 'time');
+  const instantOf = (entry: number) => entries[entry] && instantIn(entries[entry].first, findTime);
   let logsVictory = false;
   for (const [entry, { host = '', first: line }] of entries.entries()) {
     if (entry % LINES_PER_SLICE === 0) yield;
@@ -55,7 +62,7 @@ export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonl
     if (logsVictory) process.logged.add('leader');
     logsVictory ||= said?.role === 'leader' && said.kind === 'plain';
     if (said === undefined || !isNews(process, said)) {
-      extendRibbon(process, line, entry);
+      extendRibbon(process, line, entry, instantOf);
       if (reign && showsLead(line, said, reign.ribbon)) confirm(reign, entry);
       if (said?.kind !== 'hearsay') continue;
     }
@@ -111,14 +118,22 @@ function isNews({ ribbon, logged, logsAll }: Process, said: Statement): boolean 
   return !logged.has(said.role) && (said.role !== 'candidate' || ribbon?.role !== 'leader' || isLater);
 }
 
-function extendRibbon(process: Process, line: Line, entry: number): void {
+function extendRibbon(
+  process: Process,
+  line: Line,
+  entry: number,
+  instantOf: (entry: number) => Instant | undefined,
+): void {
   const { ribbon, logsAll = false } = process;
   if (ribbon === undefined) return;
   const hadEnded = isStart(line, ribbon.host, process);
   const doubt = logsAll ? undefined : doubtIn(line, ribbon);
   if (doubt === 'none') process.doubt = undefined;
   else if (process.doubt !== 'role') process.doubt = doubt ?? process.doubt;
-  if (!hadEnded && !process.hasOtherPid && process.doubt === undefined) ribbon.until = entry;
+  if (hadEnded) ribbon.until = Math.min(ribbon.until, lastBeforeDowntime(process.lines, entry, instantOf) ?? entry);
+  else if (!process.hasOtherPid && process.doubt === undefined) ribbon.until = entry;
+  if (doubt === 'none') process.lines = [];
+  process.lines.push(entry);
   if (hadEnded || isEnd(line, ribbon, process)) process.ribbon = undefined;
 }
 
@@ -129,6 +144,7 @@ function beginRibbon(process: Process, change: Writable<RoleChange>): boolean {
   const ribbon = lasted && !process.hasOtherPid ? process.ribbon : undefined;
   process.doubt = undefined;
   process.hasOtherPid = false;
+  process.lines = [change.entry];
   // "wins the election" is often followed at once by "becomes leader in term 2".
   if (ribbon?.role === 'leader' && change.role === 'leader' && ribbon.until === ribbon.entry)
     ribbon.term ??= change.term;

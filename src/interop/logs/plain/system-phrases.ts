@@ -48,7 +48,7 @@ const PHRASES = [
   // Patroni.
   phrase(String.raw`\b[Ii] am (?:\(\S{1,80}\),? )?the (?<word>(?:standby )?leader) with the lock`),
   phrase(String.raw`\b[Ii] am (?:\(\S{1,80}\),? )?a (?<word>secondary)(?: \(\S{1,80}\))?,? and`),
-  phrase('(?:promoted self to|acquired session lock as a) (?<word>leader)'),
+  phrase('(?:promoted self to|acquired session lock as) (?:a )?(?<word>(?:standby )?leader)'),
   // Sentinel elects a leader for one failover. Redis has its role in each line.
   phrase(String.raw`\+elected-(?<word>leader) master (?<group>\S{1,80})`),
   phrase(String.raw`\+(?<word>try-failover) master (?<group>\S{1,80})`, 'candidate'),
@@ -66,7 +66,7 @@ const SYNONYMS = new Map([
   ['leading', 'leader'],
   ['following', 'follower'],
 ]);
-const LEADS = /^(?:leader|standby leader|primary|master|controller|coordinator)$/;
+const LEADS = /^(?:leader|standby leader|primary|master|controller|coordinator|sequencer|head)$/;
 const SEEKS = /^(?:candidate|looking|prospective)$/;
 
 /** A state that neither leads nor seeks a leader is drawn as a follower's, under its own name. */

@@ -131,6 +131,49 @@ describe('several files', () => {
   it('are separate runs if they hold the same processes', () => {
     expect(lanesOf(readFiles(['a', 'b'].map((path) => file(['S1 up', 'S2 up'], path))))).toBe('S1 S2 | S1 S2');
   });
+
+  const BACKLOGS = [0, 1, 0, 0, 1, 0];
+  const peers = (row: (time: string, backlog: number) => string, head: string[] = [], hours = [10, 10]) =>
+    hours.map((hour, peer) =>
+      file(
+        [...head, ...BACKLOGS.map((backlog, second) => row(`${hour}:00:0${second}.${peer}`, backlog))],
+        `p${peer}.log`,
+      ),
+    );
+  const hostsOf = (files) => readFiles(files).executions.map(({ hosts }) => hosts.join(' '));
+
+  it.each([
+    ['a table', peers((time, backlog) => `${time},tick,${backlog}`, ['when,kind,backlog'])],
+    ['a table with tabs', peers((time, backlog) => `${time}\t${backlog}\ttick`, ['when\tbacklog\tkind'])],
+    ['a table without headings', peers((time, backlog) => `${time};send;${backlog}`)],
+    ['a field', peers((time, backlog) => `${time} backlog=${backlog} sends`)],
+  ])('are the processes of one run, although %s has small numbers', (_, files) => {
+    expect(hostsOf(files)).toEqual(['p0 p1']);
+  });
+
+  it('are separate runs if such numbers come at different times, or their heading names a process', () => {
+    expect(hostsOf(peers((time, id) => `${time} philosopher ${id} eats`, [], [10, 11]))).toEqual(['0 1', '0 1']);
+    expect(hostsOf(peers((time, id) => `${time},${7 + id},${id}`, ['when,backlog,Node ID']))).toEqual(['0 1', '0 1']);
+    expect(hostsOf(peers((time, id) => `${time},${id}`, ['when,backlog'], [10]))).toEqual(['p0']);
+  });
+
+  const REPLICAS = file(['10:00:01 replica1 stores', '10:00:03 replica2 stores', '10:00:05 replica1 stores'], 'r.log');
+
+  it.each([
+    [['10:00:02 watching'], 'replica1 monitor replica2 replica1'],
+    [['watching'], 'replica1 replica2 replica1 monitor'],
+    [
+      ['06 watching', '07 replica2 is silent', '08 announcing', '09 done'].map((line) => `10:00:${line}`),
+      'replica1 replica2 replica1 monitor monitor monitor monitor',
+    ],
+  ])('give one that names no writer a lane of its own: %j', (lines, lanes) => {
+    expect(lanesOf(readFiles([REPLICAS, file(lines, 'monitor.log')]))).toBe(lanes);
+  });
+
+  it('give it none if the user has refused files as processes', () => {
+    const hints = { version: 1, rules: [], refused: [{ meaning: 'process', by: 'file' }] } as const;
+    expect(lanesOf(readFiles([REPLICAS, file(['10:00:06 watching'], 'm.log')], hints))).toMatch(/ -$/);
+  });
 });
 
 describe('a refusal', () => {
