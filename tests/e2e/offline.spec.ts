@@ -38,7 +38,7 @@ test.describe('kept for offline use', () => {
   test.use({ serviceWorkers: 'allow', isFirstVisit: true });
 
   test('after the first visit the lab opens without a network', async ({ page, context }) => {
-    // Nothing plays here while the lab is kept, one part after the other.
+    // Nothing plays here while the lab is kept.
     await page.goto('./#/history');
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready;

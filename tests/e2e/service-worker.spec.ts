@@ -175,3 +175,11 @@ test('old caches are limited and go after their tabs, and those of other labs st
   expect(await names()).toEqual([...Object.keys(others), own, own]);
   expect(await lazyVersion(page)).toBe(6);
 });
+
+test('a slow file does not hold up the others', async ({ page }) => {
+  host.faults.set('assets/lazy-1.js', hang);
+  await host.deploy(1);
+  await page.goto(host.address);
+  await page.evaluate(() => void navigator.serviceWorker.register('sw.js'));
+  await expect.poll(() => host.requests).toContain('theme.js');
+});

@@ -9,10 +9,21 @@ export function keepForOffline(): void {
   // The single-file build has nothing to cache.
   if (!import.meta.env.PROD || import.meta.env.MODE === 'single') return;
   watchForNewVersion();
-  setTimeout(() => {
-    // This fails in private windows and on file: pages. The lab then works while the page is open.
-    navigator.serviceWorker?.register(labFile(LANGUAGE === 'en' ? 'sw.js' : `sw.js?lang=${LANGUAGE}`)).catch(() => {});
-  }, DELAY_MS);
+  setTimeout(() => register(ATTEMPTS), DELAY_MS);
 }
 
 const DELAY_MS = 2_000;
+const RETRY_MS = 15_000;
+/** Ten minutes. */
+const ATTEMPTS = 40;
+
+/**
+ * Firefox ends an installation after a minute, and a lost connection ends it anywhere. Registering again continues it,
+ * and does nothing while it is under way.
+ */
+function register(attempts: number): void {
+  const { serviceWorker } = navigator;
+  // This fails in private windows and on file: pages. The lab then works while the page is open.
+  serviceWorker?.register(labFile(LANGUAGE === 'en' ? 'sw.js' : `sw.js?lang=${LANGUAGE}`)).catch(() => {});
+  if (attempts > 1) setTimeout(() => serviceWorker?.controller === null && register(attempts - 1), RETRY_MS);
+}

@@ -2,6 +2,8 @@ import { digestOf } from './build.ts';
 import { download } from './download.ts';
 import { BUILD, CACHE_NAME } from './scope.ts';
 
+/** Files that are fetched at once: as many as a browser asks of one host. One by one, the round trips take minutes. */
+const AT_ONCE = 6;
 /** The pause after each file, so that a run plays smoothly meanwhile. */
 const PAUSE_MS = 10;
 
@@ -9,11 +11,17 @@ const PAUSE_MS = 10;
 export async function fillCache(): Promise<void> {
   const sources = await caches.keys();
   const cache = await caches.open(CACHE_NAME);
-  for (const [file, digest] of Object.entries(BUILD.files)) {
-    if (isOtherLanguage(file) || (await cache.match(file)) !== undefined) continue;
-    await cache.put(file, (await findCopy(file, digest, sources)) ?? (await download(file)));
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-  }
+  // All loops take their files from this one iterator.
+  const files = Object.entries(BUILD.files).values();
+  const fill = async () => {
+    for (const [file, digest] of files) {
+      if (isOtherLanguage(file) || (await cache.match(file)) !== undefined) continue;
+      await cache.put(file, (await findCopy(file, digest, sources)) ?? (await download(file)));
+      await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    }
+  };
+  const results = await Promise.allSettled(Array.from({ length: AT_ONCE }, fill));
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
 }
 
 /** The page registers `sw.js?lang=es`. */
