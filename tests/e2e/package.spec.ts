@@ -75,6 +75,7 @@ test('works from a git URL', async ({ page }) => {
     '--prefix',
     prefix,
     '--prefer-offline',
+    '--allow-git=root',
     `git+${pathToFileURL(repository)}`,
   );
   rmSync(repository, { recursive: true });
