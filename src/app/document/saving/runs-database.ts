@@ -171,14 +171,18 @@ export async function keepOrStash(content: Content, seen: number, known: string 
   }
 }
 
-/** Imports all of the runs or none, and replaces no saved one. Returns how many were not here yet. */
+/** Imports all of the runs or none, replaces no saved one, and adds none that is here already. Returns how many it added. */
 export async function addRuns(runs: readonly SavedRun[]): Promise<number> {
   const { store, done } = await writing();
+  const here = new Map([...(await store.getAll()), ...stashedRuns()].map(({ id, text }) => [id, text]));
+  const texts = new Set(here.values());
   let added = 0;
   for (const run of runs) {
-    const existing = stashOf(run.id) ?? (await store.get(run.id));
-    if (existing?.text === run.text) continue;
-    await store.put(existing === undefined ? run : { ...run, id: newId() });
+    if (texts.has(run.text)) continue;
+    const id = here.has(run.id) ? newId() : run.id;
+    await store.put({ ...run, id });
+    here.set(id, run.text);
+    texts.add(run.text);
     added += 1;
   }
   await done;

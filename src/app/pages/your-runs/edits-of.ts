@@ -8,11 +8,22 @@ import { originOf } from '../../../story/origin.ts';
 /** More would not fit the card's tooltip. */
 const MAX_LINES = 6;
 
-/** The lines of the scenario that its gallery run lacks; empty for any other run. More time is no edit. */
+/**
+ * The lines of the scenario that its gallery run lacks, or else those that were deleted. Empty for any other run.
+ * A name, or more time, is no edit.
+ */
 export function editsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
   const { original, isEdited } = originOf({ scenario, protocol });
   if (original === undefined || !isEdited) return '';
-  const prepared = linesOf(printText({ ...original, duration: scenario.duration }, protocol));
-  const added = linesOf(printText(scenario, protocol)).filter((line) => !prepared.includes(line));
-  return [...added.slice(0, MAX_LINES), ...(added.length > MAX_LINES ? ['…'] : [])].join('; ');
+  const linesIn = (one: Scenario) =>
+    linesOf(printText({ ...one, duration: scenario.duration }, protocol)).filter(
+      (line) => !/^(?:title|origin) /.test(line),
+    );
+  const [prepared, own] = [linesIn(original), linesIn(scenario)];
+  const added = own.filter((line) => !prepared.includes(line));
+  const deleted = prepared
+    .filter((line) => !own.includes(line) && !line.startsWith('notes '))
+    .map((line) => `− ${line}`);
+  const edits = added.length > 0 ? added : deleted;
+  return [...edits.slice(0, MAX_LINES), ...(edits.length > MAX_LINES ? ['…'] : [])].join('; ');
 }

@@ -14,7 +14,7 @@ import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { keepRuns, saveAgain } from '../../document/saving/autosave.ts';
 import { renameRun } from '../../document/saving/rename-run.ts';
 import { migrateDrafts } from '../../document/saving/reopen.ts';
-import { addRuns, allRuns, deleteRun, type SavedRun, tryToRead } from '../../document/saving/runs-database.ts';
+import { addRuns, allRuns, deleteRun, keepRun, type SavedRun, tryToRead } from '../../document/saving/runs-database.ts';
 import { useSession } from '../../document/session/session.ts';
 import { addOwnMaps, isSaved, ownMapIds } from '../courses/own-maps.ts';
 import { NotPersistent } from '../layout/not-persistent.tsx';
@@ -66,7 +66,7 @@ export function YoursPage() {
     });
   const restore = (run: SavedRun) =>
     act(async () => {
-      await addRuns([run]);
+      await keepRun(run, 0);
       heading.current?.focus();
       return { text: strings.restored(run.title || strings.untitled) };
     });

@@ -81,6 +81,20 @@ it('keeps progress with a run or lesson that gets a new id', async () => {
   expect([stored('exercises')[0].run, ...Object.keys(stored('lessons'))]).toEqual([id, `yours/${id}`]);
 });
 
+it('adds no run that is here already, under whatever id', async () => {
+  const run = { id: 'a', title: '', text: 'raft', version: 1, at: 0, edited: 1, revision: 1 };
+  const file = await exportOf({}, [run]);
+  await openPage();
+  const { addRuns, allRuns } = await import('../../../../src/app/document/saving/runs-database.ts');
+  const { importFiles } = await import('../../../../src/app/pages/your-runs/yours-page.tsx');
+  await addRuns([{ ...run, text: 'raft\ntitle "Renamed"' }]);
+  for (const _ of [1, 2]) {
+    await importText(file);
+    await importFiles(['a', 'b'].map((name) => new File(['vector seed=3'], `${name}.scenario`)));
+  }
+  expect(await allRuns()).toHaveLength(3);
+});
+
 it('names a damaged part, and says when storage is full', async () => {
   const file = await exportOf(storageOf({ puzzles: { a: 8 } }));
   await openPage();
