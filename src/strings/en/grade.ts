@@ -61,3 +61,5 @@ export const changedInVain = (parts: readonly string[]) => `Changed ${list(parts
 export const isTooLarge = (name: string, mebibytes: number) => `${name} is larger than ${mebibytes} MiB`;
 export const savedInThisBrowser = 'The table is saved in this browser only.';
 export const restoreAnswers = 'Restore the removed answers';
+export const collectedBelow = (table: string) =>
+  `Answers to lessons and homework are collected below, under “${table}”.`;

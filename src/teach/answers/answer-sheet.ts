@@ -24,6 +24,10 @@ export async function sheetAddress(sheet: AnswerSheet): Promise<string> {
   return ADDRESS + packCode(JSON.stringify({ version: VERSION, ...sheet }));
 }
 
+export function hasSheet(text: string): boolean {
+  return /(?:#|%23)(?:\/|%2F)lesson(?:\/|%2F)answers(?:\/|%2F)/i.test(text);
+}
+
 export interface ReadSheets {
   readonly sheets: readonly AnswerSheet[];
   /** How many links could not be read. */

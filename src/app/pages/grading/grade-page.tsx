@@ -4,7 +4,6 @@ import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/grade.ts';
 import * as puzzleStrings from '#strings/puzzles.ts';
-import { answersIn } from '../../../teach/grade/class-list.ts';
 import { isSolved, reasonOf, toCsv } from '../../../teach/grade/grade-table.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Select } from '../../../views/ui/select.tsx';
@@ -22,8 +21,8 @@ import { AnswersForm } from './answers-form.tsx';
 import { ClassAnswers } from './class-answers.tsx';
 import styles from './grade-page.module.css';
 import {
-  addAnswers,
   addFiles,
+  addLinks,
   chooseExercise,
   chooseExerciseFile,
   clearAnswers,
@@ -121,7 +120,7 @@ function CollectAnswers() {
         name={strings.linksOfAnswers}
         placeholder="Ann Lee https://…#v1/…"
         add={strings.addTheLinks}
-        onAdd={(links) => addAnswers(answersIn(strings.answer, links))}
+        onAdd={addLinks}
         remove={strings.removeAll}
         onRemove={count > 0 ? clearAnswers : undefined}
         note={note}

@@ -3,16 +3,20 @@
 import * as v from 'valibot';
 import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/grade.ts';
+import { linesOf } from '../../../core/base/lines.ts';
 import { readJson } from '../../../core/base/read-json.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { LINK_START } from '../../../core/scenario/repair/repair-link.ts';
 import { WorkerError } from '../../../scheduling/worker.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { readScenarioFile } from '../../../store/read-scenario-file.ts';
+import { hasSheet } from '../../../teach/answers/answer-sheet.ts';
 import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../teach/grade/class-list.ts';
 import { type Answer, type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
 import type { Graded } from '../../../teach/grade/grade-table.ts';
 import { type Draft, dropDraft, holdDraft, keepDraft, resumeDraft } from '../../base/browser/drafts.ts';
 import { createJob, failureText } from '../../base/workers/job.ts';
+import { collect } from '../../tools/class-answers/collected.ts';
 import { type Grader, startGrader } from '../../tools/exercises/grader.ts';
 
 const MAX_ANSWERS = 1_000;
@@ -96,13 +100,32 @@ export async function addAnswers(added: readonly HandedIn[]): Promise<void> {
   if (job.getState().status !== 'running' || handedIn.length === grading.getState().rows.length) await gradeAll();
 }
 
+export function addLinks(links: string): Promise<void> {
+  return addTexts([{ name: strings.answer, text: ok(links) }]);
+}
+
 export async function addFiles(files: readonly File[]): Promise<void> {
   const sorted = files.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1));
-  const read = async (file: File): Promise<readonly HandedIn[]> => {
-    const text = await readLimited(file);
-    return text.ok ? answersIn(file.name, text.value) : [unreadable(file.name, text.error)];
-  };
-  await addAnswers((await Promise.all(sorted.map(read))).flat());
+  await addTexts(await Promise.all(sorted.map(async (file) => ({ name: file.name, text: await readLimited(file) }))));
+}
+
+/** Answers to lessons and homework go to their own table. */
+async function addTexts(
+  texts: readonly { readonly name: string; readonly text: Result<string, string> }[],
+): Promise<void> {
+  const withSheets = texts.flatMap(({ text }) => (text.ok && hasSheet(text.value) ? text.value : []));
+  const answers = texts.flatMap(({ name, text }) => {
+    if (!text.ok) return unreadable(name, text.error);
+    if (!hasSheet(text.value)) return answersIn(name, text.value);
+    const others = linesOf(text.value)
+      .map((line) => (hasSheet(line) ? '' : line))
+      .join('\n');
+    return LINK_START.test(others) ? answersIn(name, others) : [];
+  });
+  if (withSheets.length === 0) return addAnswers(answers);
+  const graded = answers.length > 0 && addAnswers(answers);
+  grading.setState({ note: strings.collectedBelow(strings.whoSolvedWhat) });
+  await Promise.all([graded, collect(withSheets.join('\n'))]);
 }
 
 async function readLimited(file: File): Promise<Result<string, string>> {

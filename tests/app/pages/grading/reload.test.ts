@@ -117,6 +117,17 @@ describe('the table of an exercise', () => {
     expect((await load()).state()).toMatchObject({ handedIn: [], exercise: { ok: true } });
   });
 
+  it('leaves answers to lessons and homework to their own table', async () => {
+    const page = await load();
+    const linkOf = async (learner) => `https://lab.example/${await sheetAddress({ lesson: 'A', learner, steps: [] })}`;
+    await page.addLinks(await linkOf('Ann'));
+    await page.addLinks(`Bo ${await linkOf('Bo')}\nCy https://lab.example/#v1/raft`);
+    await page.addFiles([new File([await linkOf('Di')], 'Di.txt')]);
+    const { useCollected } = await import('../../../../src/app/tools/class-answers/collected.ts');
+    expect(useCollected.getState().sheets.map(({ learner }) => learner)).toEqual(['Ann', 'Bo', 'Di']);
+    expect(page.state().handedIn.map(({ name }) => name)).toEqual(['Cy']);
+  });
+
   it('warns where storage is full', async () => {
     const page = await load();
     fill(localStorage);
