@@ -38,7 +38,7 @@ export function Pages({ page }: { readonly page: Page }) {
     <HeldScene value={HandScene}>
       {page.kind === 'front' && <FrontPage />}
       {page.kind === 'topics' && <TopicsPage />}
-      {page.kind === 'topic' && <TopicPage id={page.id} part={page.part} />}
+      {page.kind === 'topic' && <TopicPage id={page.id} part={page.part} at={page.at} />}
       {page.kind === 'courses' && <CoursesPage />}
       {page.kind === 'course' && <CoursePage hash={page.hash} />}
       {page.kind === 'failures' && <FailuresPage />}

@@ -36,7 +36,7 @@ type PageOfKind =
   | WorkbenchPage
   | { readonly kind: 'front' | (typeof PLAIN_PAGES)[number] }
   /** `part`: the group of its runs that the page opens at. */
-  | { readonly kind: 'topic'; readonly id: string; readonly part: string | undefined }
+  | { readonly kind: 'topic'; readonly id: string; readonly part: string | undefined; readonly at?: number }
   | { readonly kind: 'failure'; readonly id: string }
   /** Two runs side by side. */
   | { readonly kind: 'compare' }

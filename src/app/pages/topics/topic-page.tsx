@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import * as strings from '#strings/gallery.ts';
 import { page } from '#strings/shell.ts';
 import { present } from '../../../core/base/assert.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
 import { load } from '../../../protocols/loading.ts';
 import { heads, type TopicHead } from '../../../teach/heads.ts';
@@ -16,6 +17,7 @@ import { getOpen, type PageRun, useOpen } from '../../document/open/open.ts';
 import type { Crumb } from '../../document/open/page.ts';
 import { scrollPositions, TOPICS_ADDRESS } from '../../document/open/trail.ts';
 import { startRun } from '../../document/session/playing.ts';
+import { session } from '../../document/session/session.ts';
 import { useHasPicture } from '../../player/frame/after-picture.tsx';
 import { preloadScene } from '../../player/picture/run-scene.tsx';
 import { addressOf } from '../../tools/lessons/lesson-address.ts';
@@ -44,26 +46,31 @@ const UnknownTopic = lazy(
 
 const OVERVIEW = { title: strings.topics, address: TOPICS_ADDRESS };
 
-export function TopicPage({ id, part }: { readonly id: string; readonly part: string | undefined }) {
+interface PlaceProps {
+  readonly part: string | undefined;
+  /** The run opens paused at this time. undefined: it plays. */
+  readonly at?: TrueTime | undefined;
+}
+
+export function TopicPage({ id, part, at }: PlaceProps & { readonly id: string }) {
   const origin = useOpen((state) => state.origin);
   if (heads.ideas.includes(id))
     return <IdeaPage key={id} id={id} crumbs={origin ? [origin] : [OVERVIEW, { title: strings.bigIdeas }]} />;
   const topic = heads.topics.find((one) => one.id === id);
   if (topic === undefined) return <UnknownTopic name={id} part={part} crumbs={[OVERVIEW]} />;
-  return <Topic key={id} topic={topic} part={part} above={origin ?? OVERVIEW} />;
+  return <Topic key={id} topic={topic} part={part} at={at} above={origin ?? OVERVIEW} />;
 }
 
-interface TopicProps {
+interface TopicProps extends PlaceProps {
   readonly topic: TopicHead;
-  readonly part: string | undefined;
   readonly above: Crumb;
 }
 
-function Topic({ topic, part, above }: TopicProps) {
+function Topic({ topic, part, at, above }: TopicProps) {
   const { id, title } = topic;
   const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
   const { value: run, failure } = useLoaded(() => loadRun(topic));
-  const isOpen = usePageRun(run, ({ shows }) => startRun(shows));
+  const isOpen = usePageRun(run, ({ shows }) => (at === undefined ? startRun(shows) : session.seek(at)));
   const isBelowFirst = opensBelow(part) || Boolean(scrollPositions.get(getOpen().ownAddress));
   const showsBelow = useHasPicture(isOpen || failure !== undefined, isBelowFirst);
   return (

@@ -1,7 +1,9 @@
 /** The table of routes, and the steps of opening an address. */
 
 import * as strings from '#strings/shell.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { kindOfLink } from '../../../core/scenario/link/link-kind.ts';
+import { splitView } from '../../../core/scenario/link/link-view.ts';
 import { currentId } from '../../../core/scenario/old-names.ts';
 import { repairPath } from '../../../core/scenario/repair/repair-link.ts';
 import { manualPlace } from '../../../prose/manual-address.ts';
@@ -29,19 +31,19 @@ import { linkRoute, openFirstRun, openGalleryPath, savedRunRoute } from './run-r
 
 type LoadRoute = (hash: string, parts: readonly string[]) => Route | Promise<Route>;
 
-/** The first pattern that matches an address decides. */
+/** The first pattern that matches an address, without its view after `~`, decides. */
 const ROUTES: readonly (readonly [RegExp, LoadRoute])[] = [
   [/^#\/workbench$/, () => openFirstRun],
   [/^#\/gallery$/, () => TOPICS_ADDRESS],
   ...PLAIN_PAGES.map((kind) => [new RegExp(`^#/${kind}(?:\\?|$)`), () => to({ kind })] as const),
-  [/^#\/topic\/([^/]+)(?:\/(.+))?$/, (_, [id = '', part]) => topicRoute(id, part)],
+  [/^#\/topic\/([^/]+)(?:\/(.+))?$/, (hash, [id = '', part]) => topicRoute(id, part, splitView(hash).view.at)],
   [/^#\/failure\/(.*)/, (_, [id = '']) => to({ kind: 'failure', id })],
-  [/^#\/course\//, (hash) => to({ kind: 'course', hash })],
+  [/^#\/course\//, (hash) => to({ kind: 'course', hash: splitView(hash).path })],
   [/^#\/practice(?:\/|$)/, (hash) => to({ kind: 'practice', hash })],
   [/^#\/compare\//, compareRoute],
   [/^#\/unfinished\/(\w+)$/, async (_, [id = '']) => (await import('./draft-route.ts')).draftRoute(id)],
   [/^#\/puzzle\//, async (hash) => (await import('./puzzle-route.ts')).puzzleRoute(hash)],
-  [/^#\/(?:lesson\/|write)/, async (hash) => (await import('./lesson-route.ts')).lessonRoute(hash)],
+  [/^#\/(?:lesson\/|write)/, async (hash) => (await import('./lesson-route.ts')).lessonRoute(splitView(hash).path)],
 ];
 
 /** The first picture shows the time that a link names, unless the run needs longer than this to get there. */
@@ -137,7 +139,7 @@ function routeOf(hash: string, isStart: boolean): Route | Promise<Route> {
   if (link.kind === 'empty') return EMBEDDED ? openFirstRun : to({ kind: 'front' });
   if (link.kind !== 'path') return linkRoute(hash, isStart);
   for (const [pattern, load] of ROUTES) {
-    const parts = pattern.exec(hash)?.slice(1);
+    const parts = pattern.exec(splitView(hash).path)?.slice(1);
     if (parts !== undefined) return load(hash, parts);
   }
   const place = manualPlace(hash);
@@ -148,9 +150,9 @@ function to(page: Page): Route {
   return () => page;
 }
 
-async function topicRoute(id: string, part: string | undefined): Promise<Route> {
+async function topicRoute(id: string, part: string | undefined, at: TrueTime | undefined): Promise<Route> {
   if (opensBelow(part)) await TopicBelow.preload();
-  return to({ kind: 'topic', id: currentId(id), part });
+  return to({ kind: 'topic', id: currentId(id), part, ...(at !== undefined && { at }) });
 }
 
 async function compareRoute(hash: string): Promise<Route> {

@@ -362,3 +362,13 @@ describe('an address', () => {
     expect((await load(tab)).session.getState().simulation.scenario.workload).toHaveLength(600);
   });
 });
+
+it.each([
+  ['#/topic/chain~t=500', { kind: 'topic', id: 'chain', at: 500_000 }],
+  ['#/failure/etcd-stale-reads~t=500', { kind: 'failure', id: 'etcd-stale-reads' }],
+  ['#/topics~view=timeline', { kind: 'topics' }],
+])('%s opens its page', async (hash, expected) => {
+  const page = await load(createTab(taken));
+  await page.visit(hash);
+  expect(page.currentPage()).toMatchObject(expected);
+});
