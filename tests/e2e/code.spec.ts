@@ -316,3 +316,9 @@ test('the failing run of a check gets no answer as if it were the learner’s ed
   await known(page);
   await expect(page.locator('[data-answer]')).toHaveCount(0);
 });
+
+test('Inspect opens in a run that has no Code tab', async ({ page }) => {
+  await page.evaluate(() => location.assign('#/raft/leader-crashes'));
+  await page.getByRole('button', { name: 'Inspect' }).click();
+  await expect(page.getByRole('tab', { name: 'State' })).toHaveAttribute('aria-selected', 'true');
+});

@@ -22,7 +22,7 @@ import styles from './column.module.css';
 import { TriesButton } from './tries-button.tsx';
 
 export function ColumnBody({ question }: { readonly question: ReactNode }) {
-  const { tab } = useTabs();
+  const { tabs, tab } = useTabs();
   const isFront = usePage().kind === 'front';
   const isInspecting = tab !== 'guide';
   const inspector = useRef<HTMLElement>(null);
@@ -70,7 +70,9 @@ export function ColumnBody({ question }: { readonly question: ReactNode }) {
           className={styles.entrance}
           type="button"
           title={strings.inspectHint}
-          onClick={() => useUi.setState({ tab: lastTab.current })}
+          onClick={() =>
+            useUi.setState({ tab: tabs.some(({ id }) => id === lastTab.current) ? lastTab.current : 'state' })
+          }
         >
           {strings.inspect}
           <ChevronRight size={15} aria-hidden="true" />
