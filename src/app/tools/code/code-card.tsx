@@ -3,6 +3,7 @@ import * as strings from '#strings/code.ts';
 import { earlierCode, showThatCode } from '#strings/drafts.ts';
 import * as scenarioStrings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
+import { shownPath } from '../../../store/in-english.ts';
 import { isWarning } from '../../../story/warnings.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { heldDraft } from '../../base/browser/drafts.ts';
@@ -99,7 +100,10 @@ function useFolding(container: RefObject<HTMLDivElement | null>) {
 /** Describes the first problem, with its line, and counts the others. */
 function sentenceOf([first, ...others]: readonly Problem[]): string {
   if (first === undefined) return '';
-  const where = [first.path === 'code' ? '' : first.path, first.line === undefined ? '' : strings.line(first.line)];
+  const where = [
+    first.path === 'code' ? '' : shownPath(first),
+    first.line === undefined ? '' : strings.line(first.line),
+  ];
   const container = where.filter((part) => part !== '').join(', ');
   const more = others.length === 0 ? '' : strings.moreBelowIt(others.length);
   const end = /[.?!]$/.test(first.message) ? '' : '.';
