@@ -13,15 +13,17 @@ export const inspector = 'Inspector';
 export const loading = 'Loading…';
 export const soFar = 'so far';
 export const inTheWholeRun = 'in the whole run';
-export const broken = (broken: string) => `${broken} broken`;
-export const countClaims = (count: number) => `${count} ${count === 1 ? 'claim' : 'claims'}`;
-export const hold = (claims: string, one: boolean) => `${claims} ${one ? 'holds' : 'hold'}`;
+/** `extent`: `soFar`, `inTheWholeRun` or `upTo`. */
+export const claimsBroken = (count: number, extent: string) =>
+  `${count} ${count === 1 ? 'claim' : 'claims'} broken ${extent}`;
+export const claimsHold = (count: number, extent: string) =>
+  `${count} ${count === 1 ? 'claim holds' : 'claims hold'} ${extent}`;
 export const upTo = (at: string) => `up to ${at}`;
 export const noClaimApplies = 'No claim applies';
 export const inTheEnd = 'In the end:';
 export const resultAt = (time: string) => `Result at ${time}:`;
 export const goalReached = '✓ Goal reached';
-export const undecided = (claims: string) => `${claims} undecided`;
+export const claimsUndecided = (count: number) => `${count} ${count === 1 ? 'claim' : 'claims'} undecided`;
 export const changeStopsWork = 'The changed rule leaves work undone';
 export const breaksLater = 'A claim breaks after the end of the run';
 export const noClaimForbids = 'No claim forbids this';

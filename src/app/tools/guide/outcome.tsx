@@ -121,13 +121,13 @@ function summaryOf(claims: readonly ShownClaim[], { status, reached }: Findings)
     finished: strings.inTheWholeRun,
     exhausted: strings.upTo(timeText(reached)),
   }[status];
-  if (broken > 0) return { result: 'broken', text: `✗ ${strings.broken(strings.countClaims(broken))} ${extent}` };
+  if (broken > 0) return { result: 'broken', text: `✗ ${strings.claimsBroken(broken, extent)}` };
   const awaited = countOf(claims, 'awaited');
   if (holding === 0)
     return {
       result: 'open',
-      text: awaited > 0 ? `… ${strings.undecided(strings.countClaims(awaited))}` : `– ${strings.noClaimApplies}`,
+      text: awaited > 0 ? `… ${strings.claimsUndecided(awaited)}` : `– ${strings.noClaimApplies}`,
     };
   // An awaited claim is no bad news, and the Claims tab lists it.
-  return { result: 'fine', text: `✓ ${strings.hold(strings.countClaims(holding), holding === 1)} ${extent}` };
+  return { result: 'fine', text: `✓ ${strings.claimsHold(holding, extent)}` };
 }
