@@ -72,6 +72,8 @@ export interface FigureOptions extends TimelineView {
   readonly hasFlawNote?: boolean;
   /** At the end of the run, a scene gives way to the closing slide. */
   readonly hasClosing?: boolean;
+  /** A scene has the page's places, which an edit does not change. A run with marks always has them. */
+  readonly hasPagePlaces?: boolean;
   /** A scene's measurement, if the caller has it. */
   readonly needs?: SpaceNeeds;
   readonly isTransparent?: boolean;
@@ -177,7 +179,8 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
 /** As in the player, the layout changes only when a picture needs more room. */
 function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
   // An author's marks refer to the page's layout.
-  let needs = options.needs ?? (yield* (run.scenario.marks ? pageNeeds : measureScene)(run, figure));
+  const measure = options.hasPagePlaces || run.scenario.marks ? pageNeeds : measureScene;
+  let needs = options.needs ?? (yield* measure(run, figure));
   if (options.hasKey === false) needs = { ...needs, keyIcons: [] };
   let arranged: SpaceNeeds | undefined;
   let draw: ((input: SceneInput) => Picture) | undefined;

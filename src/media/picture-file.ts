@@ -28,7 +28,10 @@ import {
 } from './illustrator.ts';
 import { overviewOf, plotOverview } from './overview.ts';
 
-export interface PictureOptions extends Partial<Style>, FigureOptions, Pick<Shot, 'hidesFuture' | 'hidesNotes'> {
+export interface PictureOptions
+  extends Partial<Style>,
+    FigureOptions,
+    Pick<Shot, 'hidesFuture' | 'hidesNotes' | 'only'> {
   /** Without the sentence. */
   readonly size?: Size | undefined;
 
@@ -72,6 +75,7 @@ export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOption
   const drawing = (yield* figureDrawer(run, figure, size, { ...options, hasClosing, chapterAt: at }))({
     at,
     standsAlone,
+    only: options.only,
     hidesFuture: options.hidesFuture === true,
     hidesNotes: options.hidesNotes === true,
   });

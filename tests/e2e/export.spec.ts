@@ -53,19 +53,27 @@ async function shareDiagram(page: Page, lines: readonly string[]): Promise<void>
   await expect(page.getByRole('combobox', { name: 'Picture' })).toHaveValue('diagram');
 }
 
-test('the page and the command give the same picture', async ({ page }) => {
+test('the page and the command give the same diagram and timeline', async ({ page }) => {
   test.slow();
   await shareDiagram(page, CLOCKS);
   for (const [view, button, format] of [
     ['diagram', 'SVG', 'svg'],
     ['diagram', 'TikZ', 'tex'],
     ['timeline', 'SVG', 'svg'],
-    ['scene', 'SVG', 'svg'],
   ]) {
     await page.getByRole('combobox', { name: 'Picture' }).selectOption(view);
     const command = ['scripts/lightcone.mjs', 'draw', page.url(), '--view', view, '--format', format];
     expect((await saved(page, button)).bytes.toString()).toBe(execFileSync(process.execPath, command).toString());
   }
+});
+
+test('a scene is saved with its idle client, under its title in any script', async ({ page }) => {
+  await page.goto(linkOf(['raft duration=2s', 'title "选举"', '@1s C1 write x=1'], 160));
+  await known(page);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'Picture' }).click();
+  const { file, bytes } = await saved(page, 'SVG');
+  expect([file, bytes.includes('>C1<')]).toEqual(['选举-scene.svg', true]);
 });
 
 test('a picture is light, is copied in one press, and can do without its sentence and band', async ({ page }) => {
@@ -82,10 +90,12 @@ test('a picture is light, is copied in one press, and can do without its sentenc
   const told = (await saved(page, 'SVG')).bytes.toString();
   expect(told).toMatch(/<desc>.*>S1<.*Rule left out/s);
   expect(told).not.toContain('#161a21');
+  const stage = await page.locator('[data-main-stage="true"]').evaluate((figure) => figure.clientHeight);
   for (const name of ['Sentence', 'Changed rules', 'Dark background'])
     await page.getByRole('checkbox', { name }).click();
   const bare = (await saved(page, 'SVG')).bytes.toString();
-  expect(bare).toMatch(/height="592".*<title>(.*)<\/title>\n<desc>\1<.*#161a21/s);
+  expect(bare).toContain(`height="${16 + stage + 16}"`);
+  expect(bare).toMatch(/<title>(.*)<\/title>\n<desc>\1<.*#161a21/s);
   expect(bare).not.toContain('Rule left out');
   await page.getByRole('combobox', { name: 'Picture' }).selectOption('timeline');
   expect((await saved(page, 'PNG')).bytes.readUInt32BE(16)).toBe(2 * (16 + 1280 + 16));

@@ -8,7 +8,12 @@ async function chooseHomework(page): Promise<string> {
   await page.goto('./#/practice/teach/vector/receive.send.timestamps.concurrent/10/123456');
   for (const name of [/Sending/, /All timestamps/, /Concurrent/])
     await page.getByRole('group', { name: 'Short questions' }).getByRole('checkbox', { name }).uncheck();
+  // The note is about the link that was copied.
+  const note = page.getByRole('status').filter({ hasText: /cop(?:ied|y)/ });
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await expect(note).toBeVisible();
   await page.getByRole('combobox', { name: 'Questions' }).selectOption('2');
+  await expect(note).toHaveCount(0);
   const link = page.getByRole('textbox', { name: 'Link for the students' });
   const chosen = await link.inputValue();
   await page.reload();

@@ -8,3 +8,9 @@ export function save(name: string, content: Blob | string, type: string): void {
   // The download has started by then.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
+
+/** A title as a file's name without its extension, in any script: `old-leader-comes-back`. */
+export function fileName(title: string, otherwise = 'run'): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [otherwise];
+  return [...words.join('-')].slice(0, 60).join('');
+}

@@ -22,5 +22,7 @@ export function SaveHistory({ name, operations, verdict }: SaveHistoryProps) {
     ...(['svg', 'png', 'pdf', 'tex'] as const).map((format) => ({ label: FORMATS[format], make: maker(format) })),
     { label: 'PowerPoint', make: () => deckOf(picture()) },
   ];
-  return <Downloads title={name} downloads={downloads} mainButton={<CopyImage make={maker('png')} />} />;
+  return (
+    <Downloads title={name} downloads={downloads} mainButton={<CopyImage subject={verdict} make={maker('png')} />} />
+  );
 }

@@ -13,6 +13,7 @@ import { pageAddress } from '../../base/browser/page-address.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { Modal } from '../../base/controls/modal.tsx';
 import { MAX_QR_CHARACTERS, QrCode } from '../../base/controls/qr-code.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 import styles from './course.module.css';
 import { saveCourseFile } from './course-file.ts';
 
@@ -30,7 +31,7 @@ export function ShareButton({ course }: { readonly course: Course }) {
 
 function ShareCourse({ course, onClose }: { readonly course: Course; readonly onClose: () => void }) {
   const hash = useMemo(() => `#/course/${packCourse(course)}`, [course]);
-  const [copied, setCopied] = useState<boolean>();
+  const [copied, setCopied] = useNote<boolean>(hash);
   const fits = fitsInLink(hash);
   const link = pageAddress(hash);
   return (

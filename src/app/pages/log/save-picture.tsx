@@ -22,7 +22,7 @@ export function SavePicture({ title, onClose }: { readonly title: string; readon
   return (
     <Modal title={strings.savePicture} says={strings.pictureShowsTheView} onClose={onClose}>
       <div className={styles.source}>
-        <Downloads title={title} downloads={downloads} mainButton={<CopyImage make={maker('png')} />} />
+        <Downloads title={title} downloads={downloads} mainButton={<CopyImage subject={theme} make={maker('png')} />} />
       </div>
       <Dialog.Close className={controls.button}>{close}</Dialog.Close>
     </Modal>

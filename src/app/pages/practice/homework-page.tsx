@@ -184,7 +184,13 @@ function Standing({ homework, record, latest }: Pick<QuestionsProps, 'homework' 
         {describe(record.name, pointsOf(grades), grades.length, homework.count)}
         {isDone && !isReported && <strong>{strings.remember}</strong>}
       </p>
-      {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, latest())} />}
+      {!isReported && (
+        <HandIn
+          version={JSON.stringify(record)}
+          learner={record.name}
+          sheetFor={() => homeworkSheet(homework, latest())}
+        />
+      )}
     </div>
   );
 }

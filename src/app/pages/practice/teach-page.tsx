@@ -22,6 +22,7 @@ import { save } from '../../base/browser/download.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './practice.module.css';
@@ -141,8 +142,8 @@ function CountField({ title, min = 1, max, value, onChange }: CountFieldProps) {
 }
 
 function HomeworkLink({ title, homework }: { readonly title: string; readonly homework: Homework }) {
-  const [said, setSaid] = useState('');
   const address = homeworkAddress(homework);
+  const [said, setSaid] = useNote(address);
   const link = pageAddress(address);
   const copy = async () => setSaid((await copyText(link)) ? linkCopied : thisPageMayNotCopy);
   const saveForLms = async () => {

@@ -8,18 +8,21 @@ import { copyText } from '../../base/browser/clipboard.ts';
 import { save } from '../../base/browser/download.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { Button } from '../../base/controls/button.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 
 interface HandInProps {
   /** It is called at each press, because another tab may have answered since this was drawn. */
   readonly sheetFor: (learner: string) => AnswerSheet;
+  /** It changes with the answers, so that “Link copied” does not outlast them. */
+  readonly version: string;
   /** Left out, the learner types it. */
   readonly learner?: string;
 }
 
-export function HandIn({ sheetFor, learner }: HandInProps) {
+export function HandIn({ sheetFor, version, learner }: HandInProps) {
   const [open, setOpen] = useState(false);
   const [name, setName] = useState(learner ?? '');
-  const [said, setSaid] = useState('');
+  const [said, setSaid] = useNote(`${version} ${name}`);
   const link = async () => pageAddress(await sheetAddress(sheetFor(name)));
   const copy = async () => setSaid((await copyText(await link())) ? strings.linkCopied : strings.thisPageMayNotCopy);
   const fileName = () => (learner === undefined ? name.trim() : `${name} - ${sheetFor(name).lesson}`);

@@ -6,7 +6,7 @@ import * as strings from '#strings/lesson-editor.ts';
 import { isLongerThan } from '../../../core/base/utf8.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
-import { save } from '../../base/browser/download.ts';
+import { fileName, save } from '../../base/browser/download.ts';
 import { packedName } from '../lessons/find-lesson.ts';
 import { addressOf } from '../lessons/lesson-address.ts';
 import { saveForLms } from '../lms/save-for-lms.ts';
@@ -14,7 +14,7 @@ import { labThatOpens } from '../lms/whole-lab.ts';
 import { textOf } from './draft.ts';
 
 export async function saveLessonText(lesson: Lesson): Promise<string> {
-  save(`${fileName(lesson)}.lesson`, textOf(lesson), 'text/plain');
+  save(`${fileName(lesson.title, 'lesson')}.lesson`, textOf(lesson), 'text/plain');
   return strings.lessonFileSaved;
 }
 
@@ -23,14 +23,14 @@ export async function saveLessonPage(lesson: Lesson): Promise<string> {
   if (address === undefined) return TOO_LONG;
   const page = await labThatOpens(address);
   if (!page.ok) return page.error;
-  save(`${fileName(lesson)}.html`, page.value, 'text/html');
+  save(`${fileName(lesson.title, 'lesson')}.html`, page.value, 'text/html');
   return strings.htmlFileSavedItOpens;
 }
 
 /** For an LMS such as Moodle or Canvas, which shows it in a frame and is told the score. */
 export async function saveScormPackage(lesson: Lesson): Promise<string> {
   const address = await packedAddress(lesson);
-  return address === undefined ? TOO_LONG : saveForLms(lesson.title, fileName(lesson), address);
+  return address === undefined ? TOO_LONG : saveForLms(lesson.title, fileName(lesson.title, 'lesson'), address);
 }
 
 const TOO_LONG = strings.theLessonHasMoreThan(MAX_CODE_BYTES / 1024);
@@ -39,9 +39,4 @@ const TOO_LONG = strings.theLessonHasMoreThan(MAX_CODE_BYTES / 1024);
 async function packedAddress(lesson: Lesson): Promise<string | undefined> {
   const text = textOf(lesson);
   return isLongerThan(text, MAX_CODE_BYTES) ? undefined : addressOf(await packedName(text));
-}
-
-function fileName({ title }: Lesson): string {
-  const words = title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-');
-  return words.replace(/^-|-$/g, '') || 'lesson';
 }

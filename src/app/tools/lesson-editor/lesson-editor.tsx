@@ -4,7 +4,7 @@
  */
 
 import { Link2, Play, Redo2, Save, Undo2, X } from 'lucide-react';
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -13,6 +13,7 @@ import { copyText } from '../../base/browser/clipboard.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
 import { Button, IconButton } from '../../base/controls/button.tsx';
 import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
 import { showView } from '../../document/session/ui.ts';
@@ -62,8 +63,7 @@ const SAVE_STATUS_TEXTS = {
 function Head({ draft }: { readonly draft: Draft }) {
   const { lesson } = draft;
   const obstacle = useMemo(() => obstacleIn(lesson), [lesson]);
-  const [said, setSaid] = useState<{ readonly text: string; readonly of: Lesson }>();
-  const onSay = useCallback((text: string) => setSaid({ text, of: lesson }), [lesson]);
+  const [said = '', onSay] = useNote(lesson);
   return (
     <div className={styles.head}>
       <input
@@ -79,7 +79,7 @@ function Head({ draft }: { readonly draft: Draft }) {
         choices={plainOptions(LEVELS)}
         onChoose={(level) => changeLesson({ level })}
       />
-      <Status obstacle={lesson.steps.length === 0 ? undefined : obstacle} said={said?.of === lesson ? said.text : ''} />
+      <Status obstacle={lesson.steps.length === 0 ? undefined : obstacle} said={said} />
       <Actions draft={draft} ready={obstacle === undefined} onSay={onSay} />
     </div>
   );

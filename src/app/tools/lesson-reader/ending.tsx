@@ -42,7 +42,12 @@ export function Ending({ open }: { readonly open: OpenLesson }) {
         <div className={controls.row}>
           <span className={styles.aside}>{strings.rightAtFirstTry(earned.filter(Boolean).length, earned.length)}</span>
           {skipped.length > 0 && <span className={styles.aside}>· {strings.questionsSkipped(skipped.length)}</span>}
-          {!EMBEDDED && <HandIn sheetFor={(learner) => sheetOf(lesson, refreshProgress(open), learner)} />}
+          {!EMBEDDED && (
+            <HandIn
+              version={JSON.stringify(progress)}
+              sheetFor={(learner) => sheetOf(lesson, refreshProgress(open), learner)}
+            />
+          )}
           <StartAgain open={open} />
         </div>
       )}

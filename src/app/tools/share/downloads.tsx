@@ -5,7 +5,7 @@ import * as strings from '#strings/media.ts';
 import type { ReportProgress } from '../../../media/encode-film.ts';
 import { nextTask } from '../../../scheduling/next-task.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { save } from '../../base/browser/download.ts';
+import { fileName, save } from '../../base/browser/download.ts';
 import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { useJob } from '../../base/workers/job.ts';
@@ -73,9 +73,4 @@ export function Downloads({ title, downloads, mainButton }: DownloadsProps) {
       <Alert>{status === 'failed' ? strings.failed(error) : warning}</Alert>
     </div>
   );
-}
-
-export function fileName(title: string): string {
-  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['run'];
-  return [...words.join('-')].slice(0, 60).join('');
 }

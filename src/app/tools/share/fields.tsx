@@ -1,6 +1,5 @@
 /** Controls that several tabs of Share have. */
 
-import { useState } from 'react';
 import { languages } from '#language';
 import * as strings from '#strings/share.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -9,6 +8,7 @@ import type { Choice } from '../../../views/ui/tabs.tsx';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { Checkbox } from '../../base/controls/checkbox.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 import { saveScenario } from '../../document/saving/save-scenario.ts';
 import styles from './share.module.css';
 
@@ -20,8 +20,8 @@ interface CopyFieldProps {
 }
 
 export function CopyField({ name, action, text, testId }: CopyFieldProps) {
-  const [last, setLast] = useState<{ readonly text: string; readonly isCopied: boolean }>();
-  const outcome = last?.isCopied ? strings.copied : strings.copyingIsBlockedSelect;
+  const [isCopied, setCopied] = useNote<boolean>(text);
+  const outcome = isCopied ? strings.copied : strings.copyingIsBlockedSelect;
   return (
     <div className={styles.copy}>
       <input
@@ -32,8 +32,8 @@ export function CopyField({ name, action, text, testId }: CopyFieldProps) {
         value={text}
         onFocus={(event) => event.target.select()}
       />
-      <Button look="primary" aria-live="polite" onClick={async () => setLast({ text, isCopied: await copyText(text) })}>
-        {last?.text === text ? outcome : action}
+      <Button look="primary" aria-live="polite" onClick={async () => setCopied(await copyText(text))}>
+        {isCopied === undefined ? action : outcome}
       </Button>
     </div>
   );

@@ -10,11 +10,13 @@ import { type PictureFormat, pictureBytes } from '../../../media/picture-bytes.t
 import type { PictureFile } from '../../../media/picture-file.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { fileName } from '../../base/browser/download.ts';
 import { Alert } from '../../base/controls/alert.tsx';
 import { Button } from '../../base/controls/button.tsx';
+import { useNote } from '../../base/controls/use-note.ts';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { markdownImage, runAddress } from './addresses.ts';
-import { Downloads, fileName, type MadeFile } from './downloads.tsx';
+import { Downloads, type MadeFile } from './downloads.tsx';
 import { CopyField } from './fields.tsx';
 import type { SharedPicture } from './use-picture.ts';
 import { nameOfRun } from './whole-run.tsx';
@@ -36,7 +38,7 @@ const LONGEST = { name: 40, list: 80 } as const;
 export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDownloadsProps) {
   const [hasMarkdown, setHasMarkdown] = useState(false);
   const title = (figure === DIAGRAM_FIGURE && shared?.picture.title) || nameOfRun();
-  const name = fileName(`${title.slice(0, LONGEST.name)} ${isBlank ? 'blank' : figure}`);
+  const name = fileName(`${[...title].slice(0, LONGEST.name).join('')} ${isBlank ? 'blank' : figure}`);
   const maker = (format: PictureFormat) =>
     shared && (() => fileOf(shared.picture, format, hasRun ? { ...shared.run, view: shared.view } : undefined));
   const svg = maker('svg');
@@ -53,7 +55,7 @@ export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDow
   ];
   return (
     <>
-      <Downloads title={name} downloads={downloads} mainButton={<CopyImage make={maker('png')} />} />
+      <Downloads title={name} downloads={downloads} mainButton={<CopyImage subject={shared} make={maker('png')} />} />
       {hasMarkdown && shared && <Markdown shared={shared} file={`${name}.svg`} hasLink={hasRun} />}
     </>
   );
@@ -78,8 +80,14 @@ export async function deckOf(picture: PictureFile): Promise<MadeFile> {
   return [await diagramDeck(picture), 'pptx'];
 }
 
-export function CopyImage({ make }: { readonly make: (() => Promise<MadeFile>) | undefined }) {
-  const [isCopied, setCopied] = useState<boolean>();
+interface CopyImageProps {
+  /** What `make` draws. “Copied” goes when it changes. */
+  readonly subject: unknown;
+  readonly make: (() => Promise<MadeFile>) | undefined;
+}
+
+export function CopyImage({ subject, make }: CopyImageProps) {
+  const [isCopied, setCopied] = useNote<boolean>(subject);
   const copy = async (file: Promise<MadeFile>) => {
     try {
       // Safari allows this only during the press, so the item gets a promise of the image.

@@ -1,4 +1,4 @@
-/** The picture that Share saves: any view at the playhead, as `lightcone draw` draws it from the link. */
+/** The picture that Share saves: any view at the playhead. */
 
 import { useState } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
@@ -64,11 +64,21 @@ function* draw(run: Simulation, options: PictureOptions): Pieces<SharedPicture> 
         size: TIMELINE_SIZE,
         ...(hidesFuture && { standsAlone: false }),
       }
-    : { process, selection };
+    : { process, selection, ...sceneOnScreen(figure) };
   const picture = yield* pictureAt(run, at, { ...options, ...shown, hidesNotes });
   return {
     picture,
     run,
     view: { ...timeline, ...(figure !== PLOT_FIGURE && { at }), ...(figure && { view: figure }) },
   };
+}
+
+/** A scene has the processes and places of the screen. If it is the one on the screen, it has its size too. */
+function sceneOnScreen(figure: string | undefined): PictureOptions {
+  const stage = document.querySelector<HTMLElement>('[data-main-stage="true"]');
+  const size =
+    stage?.dataset.figure === figure && stage?.clientHeight
+      ? { width: stage.clientWidth, height: stage.clientHeight }
+      : undefined;
+  return { standsAlone: false, hasPagePlaces: true, only: useUi.getState().shownOnly, size };
 }

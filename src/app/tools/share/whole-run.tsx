@@ -9,6 +9,7 @@ import { toEnd } from '../../../store/advance.ts';
 import { fileTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../base/browser/clipboard.ts';
+import { fileName } from '../../base/browser/download.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { session } from '../../document/session/session.ts';
 
@@ -26,8 +27,7 @@ const PROGRESS_INTERVAL_MS = 3000;
 /** The base name of the run's files: `old-leader-comes-back`. */
 export function nameOfRun(): string {
   const { scenario, protocol } = session.getState().simulation;
-  const plain = (fileTitle({ scenario, protocol }) || protocol.id).toLowerCase().replace(/[^a-z0-9]+/g, '-');
-  return plain.replace(/^-+|-+$/g, '').slice(0, 60) || 'run';
+  return fileName(fileTitle({ scenario, protocol }), protocol.id);
 }
 
 /** `progress`: a sentence, set once the export takes long. */
