@@ -74,17 +74,19 @@ for (const worker of ['current', 'released'] as const) {
   });
 }
 
-test('an update stops at a wrong file, and continues there', async ({ page }) => {
+test('an update fails at a wrong file, and then fetches only what it lacks', async ({ page }) => {
   await firstVisit(page);
   await host.deploy(2);
-  for (const file of ['assets/lazy-2.js', 'index.html']) {
-    host.faults.set(file, (response) => response.writeHead(200, HTML).end(pageOf(1)));
-    expect(await update(page)).toBe('redundant');
-    host.faults.clear();
-  }
+  const wrong = ['assets/lazy-2.js', 'index.html'];
+  for (const file of wrong) host.faults.set(file, (response) => response.writeHead(200, HTML).end(pageOf(1)));
+  expect(await update(page)).toBe('redundant');
+  host.faults.delete('assets/lazy-2.js');
+  await host.deploy(2);
+  expect(await update(page)).toBe('redundant');
+  expect(host.requests.toSorted()).toEqual(wrong);
   host.faults.set('index.html', (response) => response.writeHead(200, HTML).end(`${pageOf(2)}<!-- by the host -->`));
   await updateTo(page, 2);
-  expect(host.requests).toEqual(['index.html', 'theme.js']);
+  expect(host.requests).toEqual(['index.html']);
 });
 
 for (const [what, file, fault] of [
