@@ -51,7 +51,7 @@ for (const worker of ['current', 'released'] as const) {
   test(`an update from the ${worker} worker fetches only changed files`, async ({ page }) => {
     await firstVisit(page, worker);
     await updateTo(page, 2);
-    expect(host.requests).toEqual(['assets/index-2.js', 'assets/lazy-2.js', 'index.html', 'theme.js']);
+    expect(host.requests.toSorted()).toEqual(['assets/index-2.js', 'assets/lazy-2.js', 'index.html', 'theme.js']);
     host.faults.set('*', drop);
     expect(await versionInNewTab(page)).toBe(2);
     expect(await page.evaluate(async () => (await fetch('theme.js')).text())).toBe('// 2');
