@@ -133,7 +133,7 @@ export function SceneView(props: SceneViewProps) {
       className={styles.stage}
       aria-label={name}
       data-main-stage={isMain}
-      data-figure={figure ?? 'scene'}
+      data-figure-id={figure ?? 'scene'}
       aria-busy={needs === undefined || needs.unedited?.isProvisional}
     >
       {picture && size && (

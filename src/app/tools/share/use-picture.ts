@@ -77,7 +77,7 @@ function* draw(run: Simulation, options: PictureOptions): Pieces<SharedPicture> 
 function sceneOnScreen(figure: string | undefined): PictureOptions {
   const stage = document.querySelector<HTMLElement>('[data-main-stage="true"]');
   const size =
-    stage?.dataset.figure === figure && stage?.clientHeight
+    stage?.dataset.figureId === figure && stage?.clientHeight
       ? { width: stage.clientWidth, height: stage.clientHeight }
       : undefined;
   return { standsAlone: false, hasPagePlaces: true, only: useUi.getState().shownOnly, size };
