@@ -293,11 +293,12 @@ test('a run is renamed, deleted, brought back, exported, imported and opened, by
 
 test('a long list is searched, and its export has what another tab has saved since', async ({ page, context }) => {
   await page.goto('./#/yours');
-  const run = { version: 1, at: 0, revision: 1, text: 'lamport duration=100ms' };
+  const run = { version: 1, at: 0, revision: 1 };
   const runs = Array.from({ length: 1100 }, (_, edited) => ({
     ...run,
     id: `r${edited}`,
     title: `Run ${edited}.`,
+    text: `lamport seed=${edited} duration=100ms`,
     edited,
   }));
   runs[0].text += '\ntitle "The oldest"';
