@@ -41,6 +41,8 @@ export interface Telling extends Sentence {
   readonly rule?: Rule | undefined;
   /** A sentence also assumes the decisions of its own step, and those that it asks for, except for these rules. */
   readonly despite?: readonly Rule[] | undefined;
+  /** Why the process refuses, stops, suspects or times out, in about ten words. It is the second line of its row in the history. */
+  readonly why?: Words | undefined;
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
   /** For a fault's event: the sentence that stays when several faults share the instant, and the lab lists them. */
