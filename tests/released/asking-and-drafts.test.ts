@@ -23,7 +23,8 @@ const link = (name: string) => file(`${name}.link`).trim();
 const pathOf = (name: string) => releasedPath(`3e5b3e0d/${name}`);
 const outcomeOf = (name: string) => JSON.parse(lightcone(['explain', pathOf(name), '--json']).stdout).outcome;
 const table = (name: string) => file(name).replace(BYTE_ORDER_MARK, '');
-const HASHES = releasedHashes('3e5b3e0d');
+/** Corrected (CHANGELOG.md): Kafka's restarted brokers now wait for their old sessions. */
+const HASHES = { ...releasedHashes('3e5b3e0d'), 'kafka-unflushed': 'ce39f43c2410ba3e' };
 const STORAGE = JSON.parse(file('local-storage.json'));
 const RUNS = JSON.parse(file('database.json')).runs;
 const TWO_PHASE = 'two-phase-commit/all-or-nothing';
@@ -153,7 +154,9 @@ describe('lessons', () => {
     goToStep(step);
     for (const [given, reason] of Object.entries(reasons)) {
       expect(answer(given)).toMatchObject({ status: 'wrong', given });
-      expect(reasonForPress(page.lesson().lesson.steps[step].question, given)).toBe(reason);
+      expect(reasonForPress(page.lesson().lesson.steps[step].question, given, page.session.getState().simulation)).toBe(
+        reason,
+      );
     }
     expect(answer(right)).toMatchObject({ status: 'told', isRight: true });
   });

@@ -234,7 +234,7 @@ export const KNOWN_RESULTS: readonly KnownResult[] = [
   },
   {
     lines: [...KAFKA, 'set min.insync.replicas=2', 'set B1 flush.messages=2'],
-    limits: { timeouts: 1, crashes: 1 },
+    limits: { timeouts: 2, crashes: 1 },
     flaw: 'last-replica-standing',
     breaks: 'acknowledged-survives',
   },

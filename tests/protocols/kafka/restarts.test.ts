@@ -1,6 +1,7 @@
 /** By default a broker is no safer than Kafka's, and a run is green only if the settings promise its records. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { stepsIn } from '../../../src/protocols/kafka/algorithm/messages.ts';
+import { moments } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { runOf } from '../../support/failing-changes.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
@@ -63,4 +64,42 @@ it.each([
 it('does not call a record uncommitted because the last leader has restarted without it', () => {
   const { text } = outcomeOf(runOf(`${EARLY}; @400ms crash K1; @500ms..600ms crash B1`));
   expect(text).not.toMatch(/not committed|No record was produced/);
+});
+
+describe('a broker that returns while its old session lasts', () => {
+  const SLOW = 'kafka seed=1 duration=4s; network delay=20ms; set broker.session.timeout.ms=2s; @200ms C1 write x=a';
+  const timesOf = (name: string, { trace }) => stepsIn(name, trace).map(({ at }) => at / 1000);
+
+  // The last heartbeat before each fault arrives at 420 ms.
+  it.each([
+    ['@450ms..550ms crash B1', [2420]],
+    ['@450ms wipe B1', [2420]],
+    ['@450ms..550ms crash B1; @1s..1.1s crash B1', [2420]],
+    ['@450ms..550ms crash B1; set flush.messages=1', [2420]],
+    ['@450ms..550ms crash B1; @1s..1.1s crash K1', [3100]],
+    ['@450ms..550ms crash B1; set flush.messages=1 trustFlushedLogs=true', [570]],
+  ])('after %s is replaced as the leader at %j ms, and then rejoins', (lines, times) => {
+    const run = runOf(`${SLOW}; ${lines}`);
+    expect(timesOf('elect', run)).toEqual(times);
+    expect([stepsIn('isr', run.trace).at(-1).detail.isr, brokenClaims(run)]).toEqual([['B1', 'B2', 'B3'], []]);
+  });
+
+  it('is refused until it is fenced, and the story says so once', () => {
+    const run = runOf(`${SLOW}; @450ms..550ms crash B1`);
+    const refusals = timesOf('refuseRegistration', run);
+    expect([refusals[0], refusals.at(-1), timesOf('fence', run)]).toEqual([570, 2370, [2420]]);
+    const told = moments(run).map(({ text }) => String(text));
+    expect(told.filter((text) => text.includes('refuses to register B1'))).toHaveLength(1);
+    expect(told.join(' ')).toContain('The controller ends the old session of B1, and elects B2.');
+  });
+
+  it('is named as the cause if the run ends before that', () => {
+    expect(outcomeOf(runOf(`${SLOW}; @3s..3.1s crash B1; @3.2s C1 write x=b`)).text).toContain(
+      'B1 has restarted, and cannot register until its old session runs out.',
+    );
+  });
+
+  it('is not refused once the session has run out', () => {
+    expect(timesOf('refuseRegistration', runOf(`${SLOW}; @450ms..2.5s crash B1`))).toEqual([]);
+  });
 });

@@ -19,14 +19,14 @@ const storyOf = (lines: string) =>
     .join(' ');
 
 it.each([
-  ['a follower', '@500ms crash B1; @600ms wipe B2', ['B3 isr']],
+  ['a follower', '@400ms wipe B2; @600ms crash B1', ['B3 isr']],
   [
     'a follower that crashes again before it registers',
     '@500ms crash B1; @600ms wipe B2; @590ms..620ms isolate B2; @610ms..630ms crash B2',
-    ['B3 isr'],
+    ['B2 isr', 'B3 isr'],
   ],
   ['a follower that is elected before it registers', '@500ms crash B1; @710ms wipe B2', ['B2 isr', 'B3 isr']],
-  ['a follower that catches up and restarts', '@200ms wipe B2; @500ms crash B1; @600ms..610ms crash B2', ['B2 isr']],
+  ['a follower that catches up and restarts', '@200ms wipe B2; @1s crash B1; @1.1s..1.11s crash B2', ['B2 isr']],
   ['the leader', '@500ms wipe B1', ['B2 isr']],
   ['the last broker in sync', `${ALONE}; @1s wipe B1`, ['B2 elr']],
   ['the only eligible broker that returns', `${ALONE}; @1s crash B1; @1.5s wipe B2`, []],

@@ -123,14 +123,23 @@ function fence(state: Controller, { broker }: SessionTimeout): Reaction<Controll
  * (`ReplicationControlManager.handleBrokerShutdown`; apache/kafka pull requests 14706 and 18045). With
  * `trustFlushedLogs`, a broker with its whole log stays a candidate, but a leader must still be elected anew.
  */
-function register(state: Controller, { from, payload }: Of<'BrokerHeartbeat'>): Controller {
+function register(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): Controller {
+  const { from, payload } = heartbeat;
   const { leader, brokerEpochs } = state.partition;
   const next = changed(state, { brokerEpochs: { ...brokerEpochs, [from]: payload.brokerEpoch } });
-  if (state.options.trustFlushedLogs && payload.isFlushed) return leader === from ? remove(next, from) : next;
+  if (isTrusted(state, heartbeat)) return leader === from ? remove(next, from) : next;
   const removed = remove(next, from);
   return { ...removed, elr: without(removed.elr, from) };
 }
 
+function isTrusted({ options }: Controller, { payload }: Of<'BrokerHeartbeat'>): boolean {
+  return options.trustFlushedLogs && payload.isFlushed;
+}
+
+/**
+ * A restarted broker is refused while its old session lasts, and does not renew that session. So it is fenced before it
+ * registers (`ClusterControlManager.registerBroker`; apache/kafka pull requests 18045 and 19296).
+ */
 function handleHeartbeat(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): Reaction<Controller> {
   const { from, payload } = heartbeat;
   const { brokerEpochs, fenced, partitionEpoch } = state.partition;
@@ -138,6 +147,8 @@ function handleHeartbeat(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): R
   if (payload.brokerEpoch < known) return [state, []];
   const timer = sessionTimer(state, from);
   const hasRestarted = payload.brokerEpoch > known;
+  if (hasRestarted && !fenced.includes(from) && !isTrusted(state, heartbeat))
+    return [state, [step('refuseRegistration', { broker: from })]];
   if (hasRestarted || fenced.includes(from)) {
     const registered = hasRestarted ? register(state, heartbeat) : state;
     return publish(state, changed(registered, { fenced: without(fenced, from) }), [timer]);

@@ -29,7 +29,7 @@ export const listing = [
     'When the controller hears no heartbeat from a broker',
     'It removes the broker from the in-sync set.',
     offer(tracksEligible, { leftOut: 'false' }),
-    'A broker that returns from a crash may have lost records, so it is neither in sync nor eligible. Only the option trustFlushedLogs makes an exception.',
+    'A broker that returns from a crash is refused until its old session has run out. It may have lost records, so it is then neither in sync nor eligible. Only the option trustFlushedLogs makes an exception.',
     'It replaces a leader by a broker in sync, or else by an eligible one. Such a broker has every committed record.',
     'Electing any other broker is called unclean, and can lose committed records.',
   ),

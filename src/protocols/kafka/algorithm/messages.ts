@@ -123,6 +123,8 @@ export const steps = {
   propose: (who: ProcessId, { isr }: Isr) => `${who} proposes ${listOf(isr)} as the in-sync replicas`,
   isr: (who: ProcessId, { isr }: Isr) => `${who} records as in sync: ${listOf(isr) || 'nobody'}`,
   fence: (who: ProcessId, { broker }: { readonly broker: ProcessId }) => `${who} fences ${broker}`,
+  refuseRegistration: (who: ProcessId, { broker }: { readonly broker: ProcessId }) =>
+    `${who} refuses to register ${broker}, whose old session still lasts`,
   elect: (who: ProcessId, { leader, epoch }: Elected) => `${who} elects ${leader} for epoch ${epoch}`,
 };
 

@@ -51,7 +51,7 @@ export const options = defineOptions({
   },
   trustFlushedLogs: {
     title: 'Trust flushed logs',
-    hint: 'Whether a broker with flush.messages=1 stays in sync or eligible when it returns from a crash. Under ZooKeeper, a follower that restarted quickly could stay in sync. Today’s Kafka removes every such broker, and has no such setting.',
+    hint: 'Whether a broker with flush.messages=1 registers at once when it returns from a crash, and stays in sync or eligible. Under ZooKeeper, a follower that restarted quickly could stay in sync. Today’s Kafka waits for the old session to end, removes the broker, and has no such setting.',
     fallback: false,
   },
   'replica.lag.time.max.ms': {

@@ -39,6 +39,7 @@ import {
 import type { Replica } from '../algorithm/replica.ts';
 import { listed } from './records.ts';
 import { ofDivergence, ofLossAtTakeover, ofLostMessage } from './tell-harm.ts';
+import { isRefused, ofRefusal } from './tell-refusal.ts';
 import { leadersIn, tellClient } from './work.ts';
 
 const ARRIVAL = { chain: 1, effects: false };
@@ -62,6 +63,7 @@ export const tell = narration<typeof messages, typeof steps>({
     truncate: ofCut,
     match: ofDivergence,
     propose: withReplica(ofProposal),
+    refuseRegistration: ofRefusal,
     fence: ofFence,
     elect: ofElection,
   },
@@ -117,11 +119,19 @@ function tellActing({ world }: Occasion): Words | undefined {
   return acting && say`${acting.settings.id} still acts as the leader.`;
 }
 
+/** A broker that has restarted does send heartbeats, but they do not count. */
+function tellEnd(brokers: readonly string[], { past }: Occasion): Words {
+  return brokers.some((one) => isRefused(one, past))
+    ? say`ends the old session of ${listOf(brokers)}`
+    : say`stops waiting for a heartbeat from ${listOf(brokers)}`;
+}
+
 function ofElection(at: AtStep<Elected>): Telling {
   const { who, event, past, world } = at;
   const { leader, from } = at.detail;
   const fence = lastStep('fence', past);
-  const silence = fence?.at === event.at ? say`stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
+  const silence =
+    fence?.at === event.at && fence.detail.broker !== leader ? say`${tellEnd([fence.detail.broker], at)}, and ` : '';
   const plain = say`The controller ${silence}<now>elects ${leader}</now>.`;
   if (inReach(world(), who, [leader]).length === 0) {
     const text = joined([plain, tellObstacles(world(), who, [leader]), tellActing(at)]);
@@ -158,13 +168,10 @@ function ofFence(at: Occasion): Telling {
       : [say`${from[0]} no longer counts`, `${from[0]} is out`];
   const result = isOffline ? 'It has no broker that it may elect.' : say`${subject} as in sync.`;
   const missing = { type: 'BrokerHeartbeat', from, since: event.at, words: 'no heartbeat' };
-  const focus = isForced(past, event.id) ? undefined : { effects: false, missing };
+  const isSilent = !isForced(past, event.id) && !from.some((one) => isRefused(one, past));
+  const focus = isSilent ? { effects: false, missing } : undefined;
   const acting = isOffline && tellActing(at);
-  const text = joined([
-    say`The controller <fault>stops waiting for a heartbeat from ${listOf(from)}</fault>.`,
-    result,
-    acting,
-  ]);
+  const text = joined([say`The controller <fault>${tellEnd(from, at)}</fault>.`, result, acting]);
   const title = acting ? 'Nobody to elect' : isOffline ? 'No leader' : out;
   return { text, title, focus };
 }

@@ -25,6 +25,7 @@ import { isController } from '../algorithm/options.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { idOf, latestLeader, lostRecords, producedIn } from './records.ts';
 import { tellUncommitted } from './stalls.ts';
+import { tellUnregistered } from './tell-refusal.ts';
 
 export const { tellClient, clientWait } = storeClients({
   name: ({ op, value }) => (op === 'read' ? 'its read' : say`record ${value}`),
@@ -72,7 +73,8 @@ function tellBrokerWait(state: Replica, world: World): Words {
   const { id, minIsr, brokers } = settings;
   const waiting = (text: Words, needs: readonly ProcessId[]) =>
     joined([say`${id} ${text}.`, tellObstacles(world, id, needs)]);
-  if (partition.leader === null) return waiting(say`knows of no leader`, [state.controller]);
+  if (partition.leader === null)
+    return tellUnregistered(id, world) || waiting(say`knows of no leader`, [state.controller]);
   if (partition.leader !== id)
     return inReach(world, id, [partition.leader]).length > 0
       ? ''
@@ -127,6 +129,7 @@ function outageOf(world: World): Outage | undefined {
   if (stall !== undefined) return { text: 'The high watermark is stuck.', reason: stall };
   if (leaders.some((one) => canCommit(one, world))) return undefined;
   const [leader] = leaders;
+  const chosen = statesIn(controller, world)[0]?.partition.leader ?? undefined;
   const ids = world.processes.filter(({ client }) => !client).map(({ id }) => id);
   const obstacles = tellObstacles(
     world,
@@ -134,6 +137,9 @@ function outageOf(world: World): Outage | undefined {
     ids,
   );
   return leader === undefined
-    ? { text: 'The partition is offline.', reason: tellNoCandidate(world) || obstacles }
+    ? {
+        text: 'The partition is offline.',
+        reason: tellNoCandidate(world) || tellUnregistered(chosen, world) || obstacles,
+      }
     : { text: 'No new record can be committed.', reason: tellBrokerWait(leader, world) || obstacles };
 }
