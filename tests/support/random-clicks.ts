@@ -32,7 +32,7 @@ export function withClicks(start: Simulation, pick: Pick, count: number = pick(C
   return run;
 }
 
-function randomClick(run: Simulation, pick: Pick): Fault | undefined {
+export function randomClick(run: Simulation, pick: Pick): Fault | undefined {
   const { scenario, trace } = run;
   const share = (percent: number) => Math.ceil((scenario.duration * percent) / 100_000) * 1000;
   const rest = pick(moments(run)).at;

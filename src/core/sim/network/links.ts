@@ -74,6 +74,17 @@ export function withCuts(links: Links, cut: readonly number[], type: 'cut' | 'he
   return { ...links, charts, open };
 }
 
+export function linksDegradedBy(fault: Fault, lanes: readonly ProcessId[]): number[] {
+  if (fault.kind !== 'degrade') return [];
+  const matches = (id: ProcessId, end: ProcessId) => end === '*' || end === id;
+  return pairs(
+    lanes,
+    (from, to) =>
+      (matches(from, fault.from) && matches(to, fault.to)) ||
+      (fault.bothWays && matches(from, fault.to) && matches(to, fault.from)),
+  );
+}
+
 /** Recomputes loss, duplication and delay from the active `degrade` faults. Later faults override earlier ones. */
 export function withDegrades(
   links: Links,
@@ -87,14 +98,7 @@ export function withDegrades(
   for (const index of degrading) {
     const fault = faults[index];
     if (fault?.kind !== 'degrade') continue;
-    const matches = (id: ProcessId, end: ProcessId) => end === '*' || end === id;
-    const touched = pairs(
-      lanes,
-      (from, to) =>
-        (matches(from, fault.from) && matches(to, fault.to)) ||
-        (fault.bothWays && matches(from, fault.to) && matches(to, fault.from)),
-    );
-    for (const link of touched) {
+    for (const link of linksDegradedBy(fault, lanes)) {
       const before = figures[link] as Figures;
       figures[link] = {
         lossPpm: fault.loss === undefined ? before.lossPpm : toPpm(fault.loss),

@@ -1,0 +1,178 @@
+/** Why an operation waits or has failed, or why a timer has run out. It reads only the past (docs/dev/moments.md). */
+import { distinct, type Words } from '#say';
+import * as strings from '#strings/holdup.ts';
+import { joined } from '../../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Occasion } from '../../core/sim/protocol/telling.ts';
+import { handlerOf, sendsOf } from '../find-messages.ts';
+import { changesOf, type Past, type Setback, stopOf } from './setback.ts';
+import { exchangeOf, setbacksOf, silenceOf } from './waits.ts';
+
+export interface Holdup {
+  readonly text: Words;
+  /** Indices of the scenario's faults. Empty if it was chance, or the protocol's own doing. */
+  readonly blames: readonly number[];
+  /** The messages that it speaks of. */
+  readonly sends: readonly EventId[];
+}
+
+/** Only the last tries of an operation are read. */
+const MAX_TRIES = 8;
+
+/** Why the operation had no answer yet at `at`, was retried or has failed. The latest try that met a setback tells. */
+export function holdupOf(run: Simulation, invoke: EventId, at: TrueTime): Holdup | undefined {
+  const sofar = pastOf(run, run.trace.countAt(at), at);
+  const { trace } = sofar;
+  const lane = trace.lane(invoke);
+  const end = endOfOperation(trace, invoke);
+  const tell = (setbacks: readonly Setback[]) => told(sofar, lane, setbacks, end === undefined);
+  if (end !== undefined && trace.kind(end) === 'crash') return tell([stopOf(sofar, end, invoke)]);
+  const marks = [invoke];
+  for (let id = trace.next('timer', invoke, end); id < (end ?? trace.length); id = trace.next('timer', id + 1, end))
+    if (trace.lane(id) === lane && trace.cause(id) >= trace.cause(invoke)) marks.push(id);
+  const [first] = sendsOf(trace, invoke).filter((id) => id > invoke);
+  for (const [index, start] of [...marks.entries()].slice(-MAX_TRIES).reverse()) {
+    const timeout = marks[index + 1] ?? (end === undefined ? undefined : timeoutBehind(trace, end, start));
+    if (timeout === undefined && end !== undefined) continue;
+    const past = timeout === undefined ? sofar : pastOf(run, timeout + 1);
+    const own = sendsOf(trace, start).filter((id) => trace.cause(id) === start);
+    // A retry may ask for something else as well, such as the way to the server.
+    const again = own.filter((id) => trace.word(id) === trace.word(first ?? id));
+    const exchange = exchangeOf(past.trace, start, (send) => (again.length > 0 ? again : own).includes(send));
+    const holdup = tell(setbacksOf(past, exchange, lane, timeout !== undefined));
+    if (holdup !== undefined) return holdup;
+  }
+  return undefined;
+}
+
+/** Its answer, or the event at which its client gives up or crashes. */
+function endOfOperation(trace: Trace, invoke: EventId): EventId | undefined {
+  const lane = trace.lane(invoke);
+  const answer = trace.calls(invoke + 1).find((id) => trace.subject(id) === trace.subject(invoke));
+  const giveUp = trace.steps('give-up', invoke, answer).find((id) => trace.lane(id) === lane);
+  const crash = changesOf(trace, lane, giveUp ?? answer).find((id) => id > invoke && trace.kind(id) === 'crash');
+  return crash ?? giveUp ?? answer;
+}
+
+/** The timer that has led to a refusal, such as that of a coordinator which misses a vote. */
+function timeoutBehind(trace: Trace, end: EventId, start: EventId): EventId | undefined {
+  if (trace.kind(end) !== 'respond' || trace.answered(trace.subject(end))?.status !== 'fail') return undefined;
+  let id = end;
+  while (id > start && trace.kind(id) !== 'timer') id = trace.cause(id);
+  return id > start ? id : undefined;
+}
+
+/** The wait that ends with an event. By default it began when the timer was set that has caused the event. */
+export interface Waiting {
+  /** The processes that it has not heard from. By default all. */
+  readonly peers?: readonly ProcessId[] | undefined;
+  readonly since?: EventId | undefined;
+  /** Tells its requests from the other messages that the process sends. */
+  readonly isOwn?: ((send: EventId) => boolean) | undefined;
+}
+
+/** Why the messages that the process has sent got no answer. */
+export function whyUnanswered(
+  at: Occasion,
+  { peers, since = timerSetAt(at), isOwn }: Waiting = {},
+): Holdup | undefined {
+  const past = { trace: at.past, scenario: at.scenario, now: at.event.at };
+  const { trace } = past;
+  const lane = trace.lanes.indexOf(at.who);
+  const handler = handlerOf(trace, at.event.id);
+  const isRequest = (send: EventId) =>
+    trace.from(send) === lane &&
+    send < handler &&
+    (peers?.includes(trace.lanes[trace.to(send)] ?? '') ?? true) &&
+    (isOwn?.(send) ?? true);
+  return told(
+    past,
+    lane,
+    setbacksOf(past, exchangeOf(trace.prefix(Math.max(handler, 0)), since, isRequest), lane, true),
+  );
+}
+
+/** Why the process has heard nothing from peers that send time and again. */
+export function whySilent(
+  at: Occasion,
+  peers: readonly ProcessId[],
+  since = timerSetAt(at),
+  noun: strings.Noun = 'heartbeat',
+): Holdup | undefined {
+  const past = { trace: at.past, scenario: at.scenario, now: at.event.at };
+  const laneOf = (id: ProcessId) => past.trace.lanes.indexOf(id);
+  const setbacks = peers.flatMap((peer) => silenceOf(past, laneOf(at.who), laneOf(peer), since));
+  return told(past, laneOf(at.who), setbacks, true, noun);
+}
+
+function timerSetAt({ past, event }: Occasion): EventId {
+  const timer = handlerOf(past, event.id);
+  return timer < 0 ? 0 : Math.max(0, past.cause(timer));
+}
+
+function pastOf({ trace, scenario }: Simulation, length: number, now = trace.at(length - 1)): Past {
+  return { trace: trace.prefix(length), scenario, now };
+}
+
+/** One sentence for each kind of setback, and at most three. */
+function told(
+  past: Past,
+  waiter: number,
+  setbacks: readonly Setback[],
+  isNow = true,
+  noun?: strings.Noun,
+): Holdup | undefined {
+  const groups = [...Map.groupBy(setbacks, ({ how }) => how).values()].slice(0, 3);
+  if (groups.length === 0) return undefined;
+  return {
+    text: joined(
+      distinct(
+        groups.map((group) => tellGroup(past.trace, waiter, group, { isBrief: groups.length > 1, isNow, noun })),
+      ),
+    ),
+    blames: [...new Set(groups.flat().flatMap(({ blames }) => blames))],
+    sends: groups.flat().flatMap(({ send }) => (send !== undefined && past.trace.kind(send) === 'send' ? [send] : [])),
+  };
+}
+
+interface Wording {
+  readonly isBrief: boolean;
+  /** The wait has not ended before the trace does. */
+  readonly isNow: boolean;
+  readonly noun: strings.Noun | undefined;
+}
+
+function tellGroup(trace: Trace, waiter: number, group: readonly Setback[], { isBrief, isNow, noun }: Wording): Words {
+  const names = (lanes: readonly number[]) => trace.lanes.filter((_, lane) => lanes.includes(lane));
+  const how = group[0]?.how;
+  const lanes = group.map(({ lane }) => lane);
+  const stopped = names(lanes);
+  const isStill = (kind: string) =>
+    isNow && lanes.every((lane) => trace.kind(changesOf(trace, lane).at(-1) ?? 0) === kind);
+  const sends = [...new Set(group.flatMap(({ send }) => send ?? []))];
+  if (how === 'crashed' && sends.length > 0)
+    return lanes.includes(waiter) ? strings.crashedWaiting(stopped) : strings.crashedFirst(stopped);
+  if (how === 'crashed' || (how === 'down' && isBrief)) return strings.down(stopped, stopped.length, isStill('crash'));
+  if (how === 'halted' || (how === 'paused' && isBrief))
+    return strings.paused(stopped, stopped.length, isStill('pause'));
+  const from = names(sends.map((send) => trace.from(send)));
+  const isFrom = sends.every((send) => trace.from(send) === waiter);
+  const isTo = lanes.every((lane) => lane === waiter);
+  const count = sends.length;
+  const what = isTo
+    ? strings.messagesFrom(noun ?? 'answer', from, count)
+    : isFrom && waiter >= trace.serverCount
+      ? strings.requestsTo(stopped, count)
+      : from.length > 1 && from.some((id) => stopped.includes(id))
+        ? strings.messagesBetween(names([...lanes, ...sends.map((send) => trace.from(send))]))
+        : strings.messagesFromTo(from, stopped, count);
+  if (how === 'down') return strings.lostAt(what, count, strings.down(stopped, stopped.length, isStill('crash')));
+  if (how === 'paused')
+    return strings.unread(what, count, isStill('pause'), strings.paused(stopped, stopped.length, isStill('pause')));
+  if (how === 'cut') return strings.lostOnCut(what, count, new Set(sends.map((send) => trace.subject(send))).size);
+  if (how === 'overflow') return strings.lostAtFullQueue(what, count);
+  return (how === 'queued' ? strings.queued : how === 'delayed' ? strings.delayed : strings.lost)(what, count);
+}
