@@ -38,7 +38,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   prose: ['teach', 'react', 'marked', 'github-slugger'],
   scheduling: ['react', 'comlink'],
-  store: ['core', 'story', 'tell', 'interop', 'scheduling', 'zustand'],
+  store: ['core', 'story', 'tell', 'interop', 'scheduling', 'xstate', 'zustand'],
   views: ['core', 'story', 'draw', 'scheduling', 'react', 'comlink', 'd3', 'lucide-react', 'radix-ui'],
   node: [
     'core',
@@ -270,6 +270,12 @@ describe('the words', () => {
       ({ path, code }) => code.includes('requestAnimationFrame') && path !== 'scheduling/frame-loop.ts',
     );
     expect(asking.map(({ path }) => path)).toEqual([]);
+  });
+
+  it('never write to the session, but send it events', () => {
+    const writing = sources.filter(({ code }) => /\bsession(\.playhead)?\s*\.\s*setState\b/.test(code));
+    expect(writing.map(({ path }) => path)).toEqual([]);
+    expect(sources.filter(({ code }) => /\bsession\.edit\(/.test(code)).length).toBeGreaterThan(0);
   });
 
   it('of the store set no timers', () => {

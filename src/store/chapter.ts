@@ -15,7 +15,7 @@ interface Position extends LiveState {
 /** undefined: the session's chapter is outdated by an edit, by a seek, or because the run has grown. */
 export function currentChapter(position: Position): Chapter | undefined {
   const { chapter, cursor } = position;
-  const simulation = plannedRun(position);
+  const simulation = plannedRun(position, position.draft);
   if (!chapter || !isSameScenario(chapter.scenario, simulation.scenario) || cursor < chapter.from) return undefined;
   const isLast = chapter.to >= chapter.reached;
   return (isLast ? chapter.reached === simulation.reached : cursor < chapter.to + 1) ? chapter : undefined;

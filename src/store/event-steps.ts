@@ -6,27 +6,25 @@ import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
-import type { Session, SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
+import type { SessionNow } from './session/state.ts';
 
 /** To the next (`1`) or previous (`-1`) event, also within one instant. The playhead stays inside `span`. */
 export function stepEvent(session: SessionStore, direction: 1 | -1, span?: TimeSpan): void {
-  session.play(false);
   const state = session.getState();
   const { trace, scenario } = state.simulation;
   const { from, to } = span ?? { from: 0, to: scenario.duration };
   const event = neighbour(state, direction);
   const at = event === undefined ? direction * Infinity : trace.at(event);
-  session.seek(Math.min(Math.max(at, from), to));
-  // A lesson may hold the playhead back.
-  if (session.getState().cursor !== at) return;
-  if (session.getState().steppedTo === undefined) whenMoved(session, () => session.setState({ steppedTo: undefined }));
-  session.setState({ steppedTo: event });
+  const inSpan = Math.min(Math.max(at, from), to);
+  session.pause(inSpan, inSpan === at ? event : undefined);
 }
 
 /** Calls `leave` once, when the playhead moves or the run changes. The returned function cancels that. */
 export function whenMoved(session: SessionStore, leave: () => void): () => void {
   const { cursor, simulation, opening } = session.getState();
-  const stop = session.subscribe((now) => {
+  const stop = session.subscribeWithPlayhead(() => {
+    const now = session.getState();
     const isSameRun = now.opening === opening && isSameScenario(now.simulation.scenario, simulation.scenario);
     if (isSameRun && !now.playing && now.cursor === cursor) return;
     stop();
@@ -36,8 +34,7 @@ export function whenMoved(session: SessionStore, leave: () => void): () => void 
 }
 
 export function stepBy(session: SessionStore, micros: number): void {
-  session.play(false);
-  session.seek(session.getState().cursor + micros);
+  session.pause(session.getState().cursor + micros);
 }
 
 /** The event before or after the selected one in its causal chain: its cause, or the first event it caused. */
@@ -51,7 +48,7 @@ export function stepCausal(session: SessionStore, direction: 1 | -1): void {
   session.seek(trace.at(to));
 }
 
-function neighbour({ simulation, cursor, steppedTo }: Session, direction: 1 | -1): EventId | undefined {
+function neighbour({ simulation, cursor, steppedTo }: SessionNow, direction: 1 | -1): EventId | undefined {
   const { trace } = simulation;
   const seek = (start: EventId, by: 1 | -1) => {
     for (let id = start; id >= 0 && id < trace.length; id += by) if (!isPartOfStamp(simulation, id)) return id;

@@ -13,8 +13,6 @@ import { type Line, withTimes } from '../core/sim/staging/lines.ts';
 import { dueOf, isSameLine, isUnresolved, sourceOf } from '../core/sim/staging/written.ts';
 import { settledRun } from '../story/go-on.ts';
 import { isAction } from '../story/origin.ts';
-import { plannedRun, watchedAt } from './live.ts';
-import type { SessionStore } from './session.ts';
 
 /** When the faults and requests that an edit has added or changed begin to act, and when they last do. */
 export interface EditSpan {
@@ -54,17 +52,9 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
 }
 
 /**
- * Makes the session's finished run longer if the edit from `before` needs it, within the same step of Undo.
- * `isTask`: the run is set by a task, so it gets no more work, and more time only for an edit at its very end.
+ * A finished run with the time that the edit from `before` needs. `isTask`: the run is set by a task, so it gets no more
+ * work, and more time only for an edit at its very end.
  */
-export function* makeRoom(session: SessionStore, before: Scenario, isTask = false): Pieces {
-  const simulation = plannedRun(session.getState());
-  const settled = yield* runAfterEdit(simulation, before, isTask);
-  const now = session.getState();
-  if (settled !== simulation && plannedRun(now) === simulation) session.setState(watchedAt(settled, now.cursor));
-}
-
-/** The run that `makeRoom` ends with. */
 export function* runAfterEdit(simulation: Simulation, before: Scenario, isTask = false): Pieces<Simulation> {
   const { scenario, reached, status } = simulation;
   const span = editSpan(before, simulation);

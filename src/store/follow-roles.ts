@@ -4,8 +4,8 @@ import * as strings from '#strings/staging.ts';
 import { isSameLine } from '../core/sim/staging/written.ts';
 import { rootOf } from './lineage.ts';
 import { plannedRun } from './live.ts';
-import { nextNotice } from './notice.ts';
-import type { Session, SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
+import type { Session } from './session/state.ts';
 import { canFollow, eventFor, following } from './stage-edit.ts';
 
 /** A fault this soon after an event was made at that event, µs. */
@@ -14,7 +14,7 @@ const SAME_PLACE = 1_000;
 /** One step of undo, with a notice. It leaves this run as it is, and the lines that the run was opened with. */
 export function followRoles(session: SessionStore): void {
   const state = session.getState();
-  if (state.recording !== undefined || state.dragBase !== undefined) return;
+  if (state.recording !== undefined || state.isDragging) return;
   const run = plannedRun(state);
   const opened = openedScenario(state).faults;
   const faults = run.scenario.faults.map((fault, index) => {
@@ -24,8 +24,10 @@ export function followRoles(session: SessionStore): void {
     return byEvent ?? following(run, index, { roles: true }) ?? fault;
   });
   if (faults.every((fault, index) => fault === run.scenario.faults[index])) return;
-  session.edit((scenario) => ({ ...scenario, faults }), strings.followRolesAndEvents, { isExact: true });
-  session.setState(({ notice }) => ({ notice: nextNotice(notice, strings.nowFollow, true) }));
+  session.edit((scenario) => ({ ...scenario, faults }), strings.followRolesAndEvents, {
+    isExact: true,
+    says: strings.nowFollow,
+  });
 }
 
 function openedScenario({ past, lineage, simulation }: Session) {

@@ -17,6 +17,8 @@ export interface LiveState {
   readonly simulation: Simulation;
   /** The run of the scenario as it is written, while `simulation` is a longer one. Read it with `plannedRun`. */
   readonly planned?: Simulation | undefined;
+  /** During a drag: the run that letting go would give. `simulation` stays as it is until then. */
+  readonly draft?: Simulation | undefined;
 }
 
 /** What decides whether a run may go on. */

@@ -10,7 +10,7 @@ import { rewind } from '../core/sim/engine/simulation.ts';
 import { viewNamed } from '../story/marks/placed-marks.ts';
 import { nameOf } from '../story/names.ts';
 import { refusalText } from './refusal.ts';
-import type { SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
 
 /** One step of undo. Marks that the scenario cannot hold are refused with a notice. */
 export function editMarks(

@@ -7,7 +7,7 @@ import { displayName } from '../core/sim/display-name.ts';
 import { rewind } from '../core/sim/engine/simulation.ts';
 import { renamed } from '../story/origin.ts';
 import { refusalText } from './refusal.ts';
-import type { SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
 
 /** One step of undo. An empty name restores the default. */
 export function renameProcess(session: SessionStore, process: ProcessId, name: string, label: string): void {

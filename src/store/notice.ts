@@ -2,14 +2,14 @@
 
 export interface Notice {
   readonly text: string;
-  /** Whether the notice offers Undo. */
-  readonly undoable: boolean;
+  /** The button beside the text. */
+  readonly offers: 'undo' | 'start again' | undefined;
   /** The page shows the change itself, so the text is only for screen readers. */
   readonly isSpokenOnly?: boolean;
   /** A counter, so that a repeated text is shown again. */
   readonly number: number;
 }
 
-export function nextNotice(before: Notice | undefined, text: string, undoable = false): Notice {
-  return { text, undoable, number: (before?.number ?? 0) + 1 };
+export function nextNotice(before: Notice | undefined, text: string, offers?: Notice['offers']): Notice {
+  return { text, offers, number: (before?.number ?? 0) + 1 };
 }

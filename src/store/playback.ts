@@ -1,21 +1,20 @@
 /** What playback does to the session: it moves the playhead, and computes the run ahead of it. */
 
-import * as strings from '#strings/notices.ts';
+import { atOnce } from '../core/base/at-once.ts';
 import type { Pieces } from '../core/base/pieces.ts';
-import { lengthText } from '../core/base/words.ts';
 import type { TrueTime } from '../core/model/scenario.ts';
-import { endOf } from '../story/view/first-view.ts';
-import { dragHorizon, following } from '../story/view/view.ts';
+import { isSameScenario } from '../core/sim/staging/written.ts';
+import { newsAt } from '../story/moments/status.ts';
+import { dragHorizon } from '../story/view/view.ts';
 import { currentChapter } from './chapter.ts';
-import { sentenceHolder } from './held-sentence.ts';
+import { runAfterEdit } from './follow-edit.ts';
 import { tellHistory, untoldTime } from './history.ts';
-import { limitText } from './in-english.ts';
 import { comesToRest, goesOn, isAtLimit, isPastEnd, longerRun, plannedRun, stretchOf } from './live.ts';
-import { nextNotice } from './notice.ts';
-import { PAUSED } from './play-state.ts';
-import { isCatchingUp, isStopped, type Session, type SessionStore } from './session.ts';
+import { endOfPlaying, nextRest } from './session/moving.ts';
+import type { SessionStore } from './session/session.ts';
+import { isCatchingUp, isStopped, type SessionNow, shownRun } from './session/state.ts';
 import { isFarAhead, tellSession, wantedOf } from './telling.ts';
-import { firstEventAt, rateOf, readingMs } from './tempo.ts';
+import { firstEventAt, isAfterMoments, rateOf, readingMs } from './tempo.ts';
 
 /** A store as playback sees it. The page calls `move` in each frame, and `compute` in the scheduler's slices. */
 export interface Player {
@@ -34,12 +33,15 @@ const WAIT_FOR_MOMENTS = { atRest: 3000, underWay: 600 } as const;
 
 export function sessionPlayer(session: SessionStore): Player {
   let waitedMs = 0;
-  let telling: Pieces | undefined;
-  let listing: Pieces | undefined;
-  let growing: Pieces | undefined;
   const holdSentence = sentenceHolder(session);
+  const jobs = new Map<string, Pieces>();
+  const advance = (name: string, start: () => Pieces) => {
+    const job = jobs.get(name) ?? start();
+    jobs.set(name, job);
+    if (job.next().done) jobs.delete(name);
+  };
   return {
-    subscribe: session.subscribe,
+    subscribe: session.subscribeWithPlayhead,
     isPlaying: () => session.getState().playing,
     move: (elapsedMs) => {
       const state = session.getState();
@@ -48,48 +50,62 @@ export function sessionPlayer(session: SessionStore): Player {
       const isWaiting = waitedMs < wait;
       // Until the first event, timers run down and nothing can be missed.
       if (isWaiting && (currentChapter(state) !== undefined || !isBeforeFirstEvent(state))) return;
-      move(session, elapsedMs, isWaiting ? firstEventAt(state.simulation) - 1 : Number.POSITIVE_INFINITY);
+      move(session, elapsedMs, isWaiting ? firstEventAt(shownRun(state)) - 1 : Number.POSITIVE_INFINITY);
       holdSentence(elapsedMs);
       if (session.getState().isResting) waitedMs = 0;
     },
     needsComputing: () => {
       const state = session.getState();
-      const { simulation, reference } = state;
-      if (wantedOf(state) !== undefined || untoldTime(state) !== undefined || needsMoreTime(state)) return true;
-      if (isRunning(state)) return simulation.reached < computeUntil(state);
-      return reference?.simulation.status === 'running' && !isStopped(state);
+      if (needsRoom(state) || wantedOf(state) !== undefined || untoldTime(state) !== undefined) return true;
+      if (isRunning(state)) return shownRun(state).reached < computeUntil(state);
+      return needsMoreTime(state) || (state.reference?.simulation.status === 'running' && !isStopped(state));
     },
     canWait: () => {
       const state = session.getState();
-      return isFarAhead(state) && wantedOf(state) === undefined && untoldTime(state) === undefined;
+      return isFarAhead(state) && !needsRoom(state) && wantedOf(state) === undefined && untoldTime(state) === undefined;
     },
     compute: (ms) => {
       const state = session.getState();
       const wanted = wantedOf(state);
       const untold = untoldTime(state);
-      if (untold !== undefined) {
-        listing ??= tellHistory(session, untold);
-        if (listing.next().done) listing = undefined;
-      } else if (wanted !== undefined) {
-        telling ??= tellSession(session, wanted);
-        if (telling.next().done) telling = undefined;
-      } else if (isRunning(state)) session.compute(computeUntil(state), ms);
-      else if (needsMoreTime(state)) {
-        growing ??= addTime(session);
-        if (growing.next().done) growing = undefined;
-      } else session.computeReference(ms);
+      if (needsRoom(state)) advance('room', () => makeRoom(session));
+      else if (untold !== undefined) advance('history', () => tellHistory(session, untold));
+      else if (wanted !== undefined) advance('telling', () => tellSession(session, wanted));
+      else if (isRunning(state)) session.compute(computeUntil(state), ms);
+      else if (needsMoreTime(state)) advance('time', () => addTime(session));
+      else session.computeReference(ms);
     },
   };
 }
 
-function isRunning(state: Session): boolean {
-  return state.simulation.status === 'running' || plannedRun(state).status === 'running';
+function isRunning(state: SessionNow): boolean {
+  return shownRun(state).status === 'running' || plannedRun(state, state.draft).status === 'running';
+}
+
+function needsRoom(state: SessionNow): boolean {
+  return state.lastEdit?.needsRoom === true && !state.isDragging && !isRunning(state);
+}
+
+/** Makes the finished run longer if the last edit needs that, within the same step of Undo. It stops at the next edit. */
+export function* makeRoom(session: SessionStore): Pieces {
+  const { lastEdit, hasTask, asks } = session.getState();
+  const run = plannedRun(session.getState());
+  // A question is about the run as it stands.
+  if (lastEdit === undefined || asks !== undefined) return session.takeRoom(run);
+  const making = runAfterEdit(run, lastEdit.before, hasTask);
+  const isWanted = (now: SessionNow) =>
+    now.lastEdit === lastEdit && isSameScenario(now.simulation.scenario, run.scenario);
+  while (isWanted(session.getState())) {
+    const step = making.next();
+    if (step.done) return session.takeRoom(step.value);
+    yield;
+  }
 }
 
 /** Past the planned end, time is added before the playhead gets there, so that it does not stop. */
-function needsMoreTime(state: Session): boolean {
-  const { simulation: run, playing, goal, isResting, cursor, dragBase } = state;
-  if (!playing || goal || isResting || dragBase || run.status !== 'finished' || isAtLimit(run)) return false;
+function needsMoreTime(state: SessionNow): boolean {
+  const { simulation: run, playing, goal, isResting, cursor, isDragging } = state;
+  if (!playing || goal || isResting || isDragging || run.status !== 'finished' || isAtLimit(run)) return false;
   const ahead = isPastEnd(run) && !comesToRest(run) ? stretchOf(run) / 2 : 0;
   return cursor >= run.reached - ahead && goesOn(state);
 }
@@ -98,21 +114,19 @@ function* addTime(session: SessionStore): Pieces {
   const { simulation } = session.getState();
   const longer = yield* longerRun(simulation);
   const state = session.getState();
-  if (state.simulation !== simulation || !needsMoreTime(state)) return;
-  const planned = plannedRun(state);
-  session.setState({ simulation: longer, planned, cursor: Math.max(state.cursor, planned.reached + 1) });
+  if (state.simulation === simulation && needsMoreTime(state)) session.takeLongerRun(longer);
 }
 
 /** During a drag only the view is computed, because the next move discards the rest. */
-function computeUntil(state: Session): TrueTime {
-  const { simulation, dragBase } = state;
-  if (dragBase !== undefined) return dragHorizon(state);
+function computeUntil(state: SessionNow): TrueTime {
+  const { simulation, draft } = state;
+  if (draft !== undefined) return dragHorizon({ ...state, simulation: draft });
   return isStopped(state) ? simulation.reached : Number.POSITIVE_INFINITY;
 }
 
 /** How long playing stays where it is, real ms. */
-function waitOf(state: Session): number {
-  if (!state.follows || state.goal?.isStep) return 0;
+function waitOf(state: SessionNow): number {
+  if (!state.follows || state.isStepping) return 0;
   const chapter = currentChapter(state);
   if (chapter === undefined)
     return WAIT_FOR_MOMENTS[state.isResting || isBeforeFirstEvent(state) ? 'atRest' : 'underWay'];
@@ -121,35 +135,37 @@ function waitOf(state: Session): number {
   return readingMs(chapter.moments.find(({ at }) => at === state.cursor)?.text ?? '', state.speed);
 }
 
-function isBeforeFirstEvent({ simulation, cursor }: Session): boolean {
-  return cursor < firstEventAt(simulation);
+function isBeforeFirstEvent(state: SessionNow): boolean {
+  return state.cursor < firstEventAt(shownRun(state));
 }
 
 function move(session: SessionStore, elapsedMs: number, notBeyond: TrueTime): void {
   const state = session.getState();
-  if (isCatchingUp(state)) return;
-  const { simulation, goal, follows } = state;
-  const end = Math.min(goal !== undefined && goal.at >= state.cursor ? goal.at : Infinity, endOf(simulation));
-  const hasRested = state.cursor >= end && goal === undefined && goesOn(state) && !isAtLimit(simulation);
-  if (hasRested) return state.isResting ? session.setState({ isResting: false }) : undefined;
-  const rest = follows ? currentChapter(state)?.moments.find(({ at }) => at > state.cursor)?.at : undefined;
-  const limit = Math.min(rest ?? end, end, Math.max(notBeyond, state.cursor), Math.max(simulation.reached, 0));
-  const cursor = Math.min(state.cursor + elapsedMs * 1000 * rateOf(state), limit);
-  session.setState({
-    cursor,
-    window: following(state, cursor),
-    ...(cursor < end ? { isResting: cursor === rest } : atEnd(state)),
-  });
+  const { cursor, lastEdit } = state;
+  const run = shownRun(state);
+  // An edit at the end of the run is about to make it longer.
+  if (isCatchingUp(state) || (lastEdit?.needsRoom && cursor >= run.scenario.duration)) return;
+  const end = endOfPlaying(state);
+  const limit = Math.min(nextRest(state) ?? end, end, Math.max(notBeyond, cursor), Math.max(run.reached, 0));
+  session.frame(Math.min(cursor + elapsedMs * 1000 * rateOf({ ...state, simulation: run }), limit));
 }
 
-/** What playing does when it gets to its goal, or to the end of the session's run. */
-function atEnd(state: Session): Partial<Session> {
-  const { simulation: run, goal, pausesAtEnd, notice } = state;
-  if (goal !== undefined || !goesOn(state)) return PAUSED;
-  if (isAtLimit(run)) {
-    const limit = limitText(run) ?? strings.longestRun(lengthText(run.scenario.duration));
-    return { ...PAUSED, notice: nextNotice(notice, limit) };
-  }
-  if (comesToRest(run) || (pausesAtEnd && !isPastEnd(run))) return PAUSED;
-  return { isResting: !isPastEnd(run) };
+/**
+ * After a run's last moment, playing rests no more. Each sentence then stays until it is read, and later ones are
+ * skipped. The returned function is called in each frame, with the real ms since the last one.
+ */
+function sentenceHolder(session: SessionStore): (elapsedMs: number) => void {
+  let heldMs = 0;
+  return (elapsedMs) => {
+    const state = session.getState();
+    const { cursor, heldSentence: held, speed } = state;
+    heldMs += elapsedMs;
+    const isFree = isAfterMoments(state) && !state.isResting;
+    if (isFree && held !== undefined && heldMs < readingMs(held.text, speed)) return;
+    const last = currentChapter(state)?.moments.findLast(({ at }) => at <= cursor);
+    const news = isFree ? atOnce(newsAt(shownRun(state), cursor, last)) : undefined;
+    if (news?.at === held?.at) return;
+    heldMs = 0;
+    session.takeTold({ heldSentence: news });
+  };
 }

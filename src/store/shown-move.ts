@@ -5,7 +5,7 @@ import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { dragHorizon } from '../story/view/view.ts';
 import type { Stopwatch } from './advance.ts';
-import type { SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
 
 /** How often an unfinished move shows its progress, real ms. */
 const PROGRESS_MS = 500;
@@ -17,12 +17,13 @@ export function shownMoveOf(
 ): StoreApi<Simulation | undefined> {
   const shown = createStore<Simulation | undefined>(() => undefined);
   let shownAt = 0;
-  session.subscribe((state) => {
-    const run = state.dragBase && state.simulation;
+  session.subscribe(({ draft: run }) => {
     const last = shown.getState();
     if (run === last) return;
     const isGrowing =
-      run?.status === 'running' && isSameScenario(run.scenario, last?.scenario) && run.reached < dragHorizon(state);
+      run?.status === 'running' &&
+      isSameScenario(run.scenario, last?.scenario) &&
+      run.reached < dragHorizon({ ...session.getState(), simulation: run });
     if (isGrowing && now() - shownAt < PROGRESS_MS) return;
     shownAt = now();
     shown.setState(run, true);

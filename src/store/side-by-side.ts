@@ -6,8 +6,8 @@ import { begin, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { advanceFor } from './advance.ts';
-import { SPEEDS } from './play-state.ts';
 import type { Player } from './playback.ts';
+import { SPEEDS } from './speeds.ts';
 
 export type SideName = 'left' | 'right';
 

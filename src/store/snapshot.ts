@@ -3,7 +3,7 @@
 import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
-import { isCatchingUp, type Session } from './session.ts';
+import { isCatchingUp, type Session } from './session/state.ts';
 
 /** Text that changes more often than this cannot be read, real ms. */
 export const SNAPSHOT_INTERVAL_MS = 80;
@@ -15,20 +15,20 @@ export interface Snapshot {
 
 export type SnapshotSource = Snapshot &
   Pick<Session, 'playing' | 'window'> &
-  Partial<Pick<Session, 'dragBase' | 'selection'>> & { readonly hasTimeline?: boolean };
+  Partial<Pick<Session, 'isDragging' | 'selection'>> & { readonly hasTimeline?: boolean };
 
 /** Whether a change can wait for the next snapshot. `last` is the state of the snapshot that is shown. */
 export function canWait(last: SnapshotSource, now: SnapshotSource): boolean {
-  const { cursor, simulation, playing, window, dragBase, selection } = now;
+  const { cursor, simulation, playing, window, isDragging, selection } = now;
   if (playing ? cursor < last.cursor : cursor !== last.cursor) return false;
   // A timeline follows a dragged fault by itself (`useLiveSimulation`). A figure alone follows once it has the playhead.
-  if (dragBase !== undefined && dragBase === last.dragBase && selection?.kind === 'fault') {
+  if (isDragging && last.isDragging && selection?.kind === 'fault') {
     const isNew = !isSameScenario(simulation.scenario, last.simulation.scenario) || isCatchingUp(last);
     return now.hasTimeline !== false || isCatchingUp(now) || !isNew;
   }
   if (isCatchingUp(last) && !isCatchingUp(now)) return false;
   const isSameRun = isSameScenario(simulation.scenario, last.simulation.scenario);
-  const grows = simulation === last.simulation || (simulation.status === 'running' && dragBase === undefined);
+  const grows = simulation === last.simulation || (simulation.status === 'running' && !isDragging);
   const isInView = last.cursor >= window.from && last.cursor <= window.to && coversView(last.simulation, now);
   return isSameRun && grows && (window === last.window || isInView);
 }

@@ -5,10 +5,11 @@ import type { Pieces } from '../core/base/pieces.ts';
 import type { Micros, TrueTime } from '../core/model/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { adjacentMoment, chapterAt, isChapterComplete, keyMoment } from '../story/moments/moments.ts';
-import { endOf, fitted } from '../story/view/first-view.ts';
+import { endOf } from '../story/view/first-view.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { plannedRun } from './live.ts';
-import { isStopped, type Session, type SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
+import { isStopped, type SessionNow } from './session/state.ts';
 
 /** Where the last `stepMoment` put the playhead. */
 const lastStepOf = memoize((_: SessionStore): { to?: TrueTime } => ({}));
@@ -28,10 +29,8 @@ interface StepOptions {
  * from there. Any other seek or edit cancels it.
  */
 export function* stepMoment(session: SessionStore, direction: 1 | -1, options: StepOptions = {}): Pieces {
-  const { goal, playing } = session.getState();
-  const isHurried = playing && goal?.isStep === true;
-  if (isHurried) session.seek(goal.at);
-  session.play(false);
+  const { goal, isStepping: isHurried } = session.getState();
+  session.pause(isHurried ? goal?.at : undefined);
   const start = session.getState();
   const { cursor, simulation } = start;
   const at = yield* adjacentTime(session, start, direction);
@@ -40,16 +39,16 @@ export function* stepMoment(session: SessionStore, direction: 1 | -1, options: S
     const { from, to } = options.span ?? { from: 0, to: simulation.scenario.duration };
     const steppedTo = Math.min(Math.max(at, from), to, endOf(now.simulation));
     lastStepOf(session).to = steppedTo;
-    if (options.plays && !isHurried && steppedTo > cursor + 1) session.play(true, { at: steppedTo, isStep: true });
+    if (options.plays && !isHurried && steppedTo > cursor + 1) session.step({ at: steppedTo });
     else session.seek(steppedTo);
   } else if (
     isSameScenario(now.simulation.scenario, simulation.scenario) &&
-    (now.playing ? now.goal?.isStep : now.cursor === lastStepOf(session).to)
+    (now.playing ? now.isStepping : now.cursor === lastStepOf(session).to)
   )
     yield* stepMoment(session, direction, { span: options.span });
 }
 
-function* adjacentTime(session: SessionStore, start: Session, direction: 1 | -1): Pieces<TrueTime> {
+function* adjacentTime(session: SessionStore, start: SessionNow, direction: 1 | -1): Pieces<TrueTime> {
   yield* completeChapter(session, start);
   const { simulation } = session.getState();
   const moment = yield* adjacentMoment(plannedRun(session.getState()), start.cursor, direction);
@@ -65,30 +64,23 @@ export function* seekKeyMoment(session: SessionStore, shows?: Micros, keyAt?: Tr
   yield* completeChapter(session, start);
   const moment = keyAt === undefined ? yield* keyMoment(plannedRun(session.getState())) : { at: keyAt };
   if (moment === undefined || !isUntouched(session.getState(), start)) return undefined;
-  arrive(session, start, moment.at, shows);
+  session.arrive(moment.at, shows);
   return moment.at;
 }
 
 /** The same for a moment of the first chapter, counted from 1. False: there are fewer, and it went to the last. */
 export function* seekMoment(session: SessionStore, number: number, shows?: Micros): Pieces<boolean> {
-  session.play(false);
+  session.stop();
   const start = session.getState();
   yield* completeChapter(session, start);
   if (!isUntouched(session.getState(), start)) return true;
   const { moments } = yield* chapterAt(plannedRun(session.getState()), 0);
-  arrive(session, start, (moments[number - 1] ?? moments.at(-1))?.at ?? 0, shows);
+  if (isUntouched(session.getState(), start)) session.arrive((moments[number - 1] ?? moments.at(-1))?.at ?? 0, shows);
   return number <= moments.length;
 }
 
-function arrive(session: SessionStore, start: Session, at: TrueTime, shows: Micros | undefined): void {
-  const now = session.getState();
-  const simulation = plannedRun(now);
-  if (isUntouched(now, start))
-    session.setState({ simulation, cursor: at, ...(now.isWindowChosen ? {} : fitted(simulation, at, shows)) });
-}
-
-function* completeChapter(session: SessionStore, start: Session): Pieces {
-  const isNeeded = (now: Session) =>
+function* completeChapter(session: SessionStore, start: SessionNow): Pieces {
+  const isNeeded = (now: SessionNow) =>
     isUntouched(now, start) && !isStopped(now) && !isChapterComplete(now.simulation, now.cursor);
   while (isNeeded(session.getState())) {
     session.compute(Infinity, PIECE_MS);
@@ -96,7 +88,7 @@ function* completeChapter(session: SessionStore, start: Session): Pieces {
   }
 }
 
-function isUntouched(now: Session, start: Session): boolean {
+function isUntouched(now: SessionNow, start: SessionNow): boolean {
   return (
     !now.playing && now.cursor === start.cursor && isSameScenario(now.simulation.scenario, start.simulation.scenario)
   );

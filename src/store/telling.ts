@@ -13,7 +13,8 @@ import { tellRun, type Wanted } from '../tell/tell-run.ts';
 import { currentChapter } from './chapter.ts';
 import { rootOf } from './lineage.ts';
 import { plannedRun } from './live.ts';
-import type { Session, SessionStore } from './session.ts';
+import type { SessionStore } from './session/session.ts';
+import { type Session, type SessionNow, shownRun } from './session/state.ts';
 import type { Told } from './told.ts';
 import type { UndoEntry } from './undo.ts';
 
@@ -23,15 +24,14 @@ export function toldOf(state: Session, run: Simulation): Told | undefined {
 }
 
 /** undefined: the session has all that can be told so far. During a drag, only an outcome at the playhead is wanted. */
-export function wantedOf(state: Session): Wanted | undefined {
-  const { dragBase } = state;
-  const run = plannedRun(state);
+export function wantedOf(state: SessionNow): Wanted | undefined {
+  const run = plannedRun(state, state.draft);
   const cursor = Math.min(state.cursor, run.scenario.duration);
   const told = toldOf(state, run);
   if (told?.hasFailed) return undefined;
   const hasEnded = run.status !== 'running';
   const outcome = hasEnded && told?.outcome === undefined && !isFarAhead(state);
-  if (dragBase !== undefined) return outcome && isAtEnd(run, cursor) ? { outcome } : undefined;
+  if (state.isDragging) return outcome && isAtEnd(run, cursor) ? { outcome } : undefined;
   const lacksChapter = currentChapter(state) === undefined && isChapterComplete(run, cursor);
   // The moments at the playhead do not wait for the outcome of a later chapter.
   if (lacksChapter && spanAt(run, cursor).to < run.reached) return { chapterAt: cursor };
@@ -43,10 +43,10 @@ export function wantedOf(state: Session): Wanted | undefined {
 }
 
 /** Whether the run plays, is computed more than a chapter ahead, and no edit waits for its end. */
-export function isFarAhead(state: Session): boolean {
+export function isFarAhead(state: SessionNow): boolean {
   const { trace } = plannedRun(state);
   const isAhead = state.playing && trace.length - trace.countAt(state.cursor) > CHAPTER_EVENTS;
-  return isAhead && state.dragBase === undefined && answerWanted(state) === undefined;
+  return isAhead && !state.isDragging && answerWanted(state) === undefined;
 }
 
 /** The answer to the last edit, if it is told. */
@@ -58,7 +58,7 @@ export function answerIn(state: Session, run: Simulation): Answer | undefined {
 
 /** It stops at an edit. */
 export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
-  const run = plannedRun(session.getState());
+  const run = plannedRun(session.getState(), session.getState().draft);
   const { scenario, reached } = run;
   const telling = tellRun(run, wanted, ({ outcome, chapter, answer }) => {
     const state = session.getState();
@@ -71,12 +71,12 @@ export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
       ...(outcome && { outcome }),
       ...(answer && { answer, ...wanted.answer }),
     };
-    session.setState({ told, ...(chapter && !answer && { chapter: { ...chapter, scenario, reached } }) });
+    session.takeTold({ told, ...(chapter && !answer && { chapter: { ...chapter, scenario, reached } }) });
   });
   try {
-    while (isSameScenario(session.getState().simulation.scenario, scenario) && !telling.next().done) yield;
+    while (isSameScenario(shownRun(session.getState()).scenario, scenario) && !telling.next().done) yield;
   } catch (error) {
-    session.setState((state) => ({ told: { ...toldOf(state, run), run, hasFailed: true } }));
+    session.takeTold({ told: { ...toldOf(session.getState(), run), run, hasFailed: true } });
     throw error;
   }
 }
@@ -92,7 +92,7 @@ export function answerWanted(state: Session): Wanted['answer'] {
 
 /** The step of Undo that last changed a fault, a setting or a request. Its label names the edit. */
 export function answeredStep(state: Session): UndoEntry | undefined {
-  return state.recording === undefined ? lastEdit(state, plannedRun(state, state.dragBase)) : undefined;
+  return state.recording === undefined ? lastEdit(state, plannedRun(state)) : undefined;
 }
 
 function lastEditOf(state: Session, run: Simulation): UndoEntry | undefined {

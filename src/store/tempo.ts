@@ -13,8 +13,8 @@ import type { TimeSpan } from '../story/view/time-span.ts';
 import { usualDelay } from '../story/view/usual-delay.ts';
 import { currentChapter } from './chapter.ts';
 import { comesToRest, goesOn, isPastEnd } from './live.ts';
-import { SPEEDS } from './play-state.ts';
-import type { Session } from './session.ts';
+import type { SessionNow } from './session/state.ts';
+import { SPEEDS } from './speeds.ts';
 
 /** Real µs for the flight of an important message, when its type is first seen. */
 const FLIGHT_TIME = 1_200_000;
@@ -54,16 +54,16 @@ export function firstEventAt({ trace, reached }: Simulation): TrueTime {
 }
 
 /** Virtual µs per real µs. */
-export function rateOf(state: Session): number {
-  const { simulation, cursor, speed, follows, window, goal } = state;
-  if (!follows && !goal?.isStep) return speed;
+export function rateOf(state: SessionNow): number {
+  const { simulation, cursor, speed, follows, window, goal, isStepping } = state;
+  if (!follows && !isStepping) return speed;
   if (goal === undefined && isIdle(state)) return (idleTempo(simulation, cursor) * speed) / SPEEDS.usual;
   const tempo = Math.max(tempoAt(simulation, cursor, window), distanceToMoment(state) / EASING_TIME);
-  return goal?.isStep ? tempo * STEP_FACTOR : Math.min((tempo * speed) / SPEEDS.usual, openingRate(state));
+  return isStepping ? tempo * STEP_FACTOR : Math.min((tempo * speed) / SPEEDS.usual, openingRate(state));
 }
 
 /** Whether playing has passed the last moment, and has no result to stop at. */
-export function isAfterMoments(state: Session): boolean {
+export function isAfterMoments(state: SessionNow): boolean {
   const { simulation, cursor, pausesAtEnd } = state;
   if (isPastEnd(simulation)) return true;
   const chapter = pausesAtEnd || !goesOn(state) ? undefined : currentChapter(state);
@@ -72,7 +72,7 @@ export function isAfterMoments(state: Session): boolean {
 }
 
 /** Whether the system only ticks. */
-function isIdle(state: Session): boolean {
+function isIdle(state: SessionNow): boolean {
   const { simulation, cursor } = state;
   if (!isAfterMoments(state)) return false;
   return isPastEnd(simulation) || (!comesToRest(simulation) && nextImportant(simulation, cursor) === undefined);
@@ -89,7 +89,7 @@ function idleTempo(run: Simulation, cursor: TrueTime): number {
 }
 
 /** The way from the start to the next moment lasts until the opening sentence is read. */
-function openingRate(state: Session): number {
+function openingRate(state: SessionNow): number {
   const { simulation, cursor, speed, readMs } = state;
   const chapter = currentChapter(state);
   const moments = chapter?.moments;
@@ -99,7 +99,7 @@ function openingRate(state: Session): number {
   return next / (1000 * Math.max(readingMs(text, speed) - readMs, readingMs('', speed)));
 }
 
-function distanceToMoment(state: Session): number {
+function distanceToMoment(state: SessionNow): number {
   const moments = currentChapter(state)?.moments ?? [];
   if (moments.length === 0) return 0;
   // Nothing happens at the outcome, so there is no need to slow down before it.

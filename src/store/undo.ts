@@ -14,6 +14,8 @@ interface StepKind {
   readonly isReplaced?: boolean | undefined;
   /** The index of the thing to try that the step has applied or taken back. */
   readonly tried?: number | undefined;
+  /** For a fault or a request that was pressed: the playhead before the press and after it. */
+  readonly pressed?: { readonly before: TrueTime; readonly after: TrueTime } | undefined;
   /** It was made in a presentation. Only such steps can be undone there. */
   readonly isPresented?: boolean | undefined;
 }
@@ -47,13 +49,13 @@ export interface OpenRun extends LiveState {
 export function undoEntryOf(
   open: OpenRun,
   label: string,
-  { isReplaced, tried, isPresented }: StepKind = {},
+  { isReplaced, tried, pressed, isPresented }: StepKind = {},
 ): UndoEntry {
   const { lineage, cursor } = open;
   const simulation = plannedRun(open);
   const { scenario, protocol } = simulation;
   const heldAt = holdAt(scenario, cursor) === undefined ? undefined : cursor;
-  return { scenario, protocol, lineage, simulation, label, heldAt, isReplaced, tried, isPresented };
+  return { scenario, protocol, lineage, simulation, label, heldAt, isReplaced, tried, pressed, isPresented };
 }
 
 /** An entry's run. If it was evicted, the part that it shares with `now` is reused. */
@@ -73,7 +75,7 @@ export function afterEdit(
   label: string,
   { lineage = before.lineage, ...kind }: StepOptions = {},
 ): UndoStacks & Pick<OpenRun, 'lineage'> {
-  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label, {
+  const entry = undoEntryOf(before, label, {
     ...kind,
     isPresented: before.isPresenting,
   });
@@ -85,7 +87,6 @@ export function afterEdit(
 
 interface BeforeEdit extends UndoStacks, OpenRun {
   readonly isPresenting: boolean;
-  readonly dragBase: Simulation | undefined;
 }
 
 /**

@@ -27,7 +27,7 @@ interface WhatIf extends LiveState {
   readonly notice: Notice | undefined;
 }
 
-interface Restored extends WhatIf, Readonly<Record<'dragBase' | 'selection' | 'comparing' | 'hover', undefined>> {
+interface Restored extends WhatIf, Readonly<Record<'selection' | 'comparing' | 'hover', undefined>> {
   readonly future: readonly UndoEntry[];
 }
 
@@ -40,9 +40,9 @@ export function referenceOf({ simulation, lineage, past }: WhatIf): Reference {
 }
 
 /** The run to show above the current one; undefined until they differ. It does not appear in the middle of a drag. */
-export function oldRunOf(state: WhatIf & { readonly dragBase: Simulation | undefined }): Simulation | undefined {
+export function oldRunOf(state: Pick<WhatIf, 'reference' | 'simulation'>): Simulation | undefined {
   const old = state.reference?.simulation;
-  const { scenario } = state.dragBase ?? state.simulation;
+  const { scenario } = state.simulation;
   return old && !isSameScenario(old.scenario, scenario) ? old : undefined;
 }
 
@@ -56,12 +56,11 @@ export function restoreReference(state: WhatIf): Partial<Restored> {
     simulation: old,
     lineage: reference.lineage,
     reference: undefined,
-    dragBase: undefined,
     ...withinMemory(old, { past: [...past, undoEntryOf(state, strings.backToOld)], future: [] }),
     ...clampView(old, { cursor, window }),
     selection: undefined,
     comparing: undefined,
     hover: undefined,
-    notice: nextNotice(notice, strings.backToOld, true),
+    notice: nextNotice(notice, strings.backToOld, 'undo'),
   };
 }

@@ -8,7 +8,7 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';
 import { expectSameRun } from '../support/expect-same.ts';
 import { labProtocols } from '../support/tested-protocols.ts';

@@ -6,9 +6,8 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
-import { makeRoom } from '../../src/store/follow-edit.ts';
-import { sessionPlayer } from '../../src/store/playback.ts';
-import { createSession } from '../../src/store/session.ts';
+import { makeRoom, sessionPlayer } from '../../src/store/playback.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { tellRun } from '../../src/tell/tell-run.ts';
 import { lastClick } from '../support/clicked-runs.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
@@ -31,7 +30,7 @@ function clicked({ before, run }, protocol = before.protocol) {
   settle();
   session.edit((scenario) => ({ ...scenario, faults: run.scenario.faults }), 'click');
   session.compute(Infinity, Infinity);
-  atOnce(makeRoom(session, before.scenario));
+  atOnce(makeRoom(session));
   settle();
   return session.getState();
 }

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { expect, it } from 'vitest';
 import { stepEvent } from '../../src/store/event-steps.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 
 function sessionOf(run) {

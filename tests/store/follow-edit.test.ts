@@ -3,8 +3,8 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, setTitle } from '../../src/store/edits.ts';
-import { makeRoom } from '../../src/store/follow-edit.ts';
-import { createSession } from '../../src/store/session.ts';
+import { makeRoom } from '../../src/store/playback.ts';
+import { createSession, NO_SURROUNDINGS } from '../../src/store/session/session.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { steps } from '../support/run-queries.ts';
@@ -14,10 +14,10 @@ const END = START.scenario.duration;
 const crashAt = (at, process = 'S4') => addFault({ kind: 'crash', process, at });
 
 function edit(change, session = createSession(START.scenario, START.protocol), isTask = false) {
-  const before = session.getState().simulation.scenario;
+  session.surround({ ...NO_SURROUNDINGS, hasTask: isTask });
   session.edit(change, 'edit');
   session.compute(Infinity, Infinity);
-  atOnce(makeRoom(session, before, isTask));
+  atOnce(makeRoom(session));
   return { session, run: session.getState().simulation };
 }
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { addFault } from '../../src/store/edits.ts';
-import { partsUpTo, showEarlier } from '../../src/store/history.ts';
-import { createSession } from '../../src/store/session.ts';
+import { partsUpTo } from '../../src/store/history-parts.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { historyOf, historyUpTo } from '../../src/story/moments/history.ts';
 import { allMoments } from '../../src/story/moments/moments.ts';
 import { scenarioOf } from '../laws/run.ts';
@@ -51,7 +51,7 @@ describe('past the planned end', () => {
     expect(shown(session).at(-1).at).toBeGreaterThan(1_000_000);
     expect(shown(session)).toMatchObject(written(session));
     const link = open(text);
-    link.session.watchAt(Math.floor(session.getState().cursor));
+    link.session.stop(Math.floor(session.getState().cursor));
     link.compute();
     expect(shown(link.session)).toEqual(shown(session));
   });
@@ -86,14 +86,14 @@ describe('in a run of several chapters', () => {
     opened.open(link.scenario, link.protocol, 47_500_000);
     const { session, compute } = liveSession(link, opened);
     expect(crashes(session)).toEqual(['S2 crashes']);
-    showEarlier(session);
+    session.showEarlier();
     compute();
     expect(crashes(session)).toEqual(['S1 crashes', 'S2 crashes']);
   });
 
   it('keeps the rows of a chapter that is watched to its end', () => {
     const { session, compute } = open(LONG.replace('48s', '3s'));
-    session.watchAt(47_500_000);
+    session.stop(47_500_000);
     compute();
     expect(session.getState().history.parts.length).toBe(2);
     expect(shown(session)).toMatchObject(written(session));

@@ -7,7 +7,7 @@ import { addFault, removeFault, setSeed } from '../../src/store/edits.ts';
 import { followRoles } from '../../src/store/follow-roles.ts';
 import { lastChanges } from '../../src/store/last-changes.ts';
 import { editMarks } from '../../src/store/mark-edits.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { setNetwork } from '../../src/store/setting-edits.ts';
 import { eventQuery } from '../../src/story/marks/mark-query.ts';
 import { placedMarks } from '../../src/story/marks/placed-marks.ts';
@@ -102,7 +102,7 @@ it('gives roles to the added faults in one step, and leaves those that the run w
   told(addFault({ kind: 'crash', process: 'S4', at: 700_000 }));
   followRoles(session);
   expect(faults()).toEqual(['@500ms..510ms pause S4', '@700ms crash leader']);
-  expect(session.getState().notice).toMatchObject({ undoable: true, text: expect.stringContaining('follow roles') });
+  expect(session.getState().notice).toMatchObject({ offers: 'undo', text: expect.stringContaining('follow roles') });
   session.undo();
   expect(faults()).toEqual(['@500ms..510ms pause S4', '@700ms crash S4']);
 });
@@ -121,7 +121,7 @@ it('keeps the processes of a moved fault', () => {
 it('does not tell where a fault that still waits for its message would have hit', () => {
   const { session, run } = opened('@900ms delay first RequestVote by=50ms', '@1.5s crash S4');
   session.seek(1_000_000);
-  session.edit(addFault({ kind: 'crash', process: 'S4', at: 1_000_000 }), 'Crash', { isPressed: true });
+  session.edit(addFault({ kind: 'crash', process: 'S4', at: 1_000_000 }), 'Crash', { actsAt: 1_000_000 });
   run();
   expect(lastChanges(session.getState()).filter(({ line }) => line.kind === 'delay')).toEqual([]);
 });

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { currentChapter } from '../../src/store/chapter.ts';
 import { addFault } from '../../src/store/edits.ts';
-import { makeRoom } from '../../src/store/follow-edit.ts';
 import { awaitsUser, isPastEnd, plannedRun } from '../../src/store/live.ts';
+import { makeRoom } from '../../src/store/playback.ts';
+import { NO_SURROUNDINGS } from '../../src/store/session/session.ts';
 import { stepMoment } from '../../src/store/stepping.ts';
 import { toldOf } from '../../src/store/telling.ts';
 import { newsAt, statusAt } from '../../src/story/moments/status.ts';
@@ -60,9 +61,10 @@ describe('a system with timers', () => {
 
   it('keeps its end in a lesson, where Play starts again', () => {
     const { session, play } = open();
-    session.setState({ keepsEnd: true, pausesAtEnd: false });
+    session.surround({ ...NO_SURROUNDINGS, keepsEnd: true });
+    session.start({ pausesAtEnd: false });
     expect(play(60)).toMatchObject({ cursor: 1_000_000, playing: false });
-    session.play(true);
+    session.play();
     expect(session.getState().cursor).toBe(0);
   });
 });
@@ -70,7 +72,7 @@ describe('a system with timers', () => {
 describe('a system without timers', () => {
   it('rests at its end, and waits for the user', () => {
     const { session, play } = open('quorum duration=1s\n@10ms C1 write x=1');
-    session.setState({ pausesAtEnd: false });
+    session.start({ pausesAtEnd: false });
     expect(awaitsUser(play(60))).toBe(true);
     expect(session.getState()).toMatchObject({ cursor: 1_000_000, playing: false });
   });
@@ -87,9 +89,9 @@ describe('an edit past the end', () => {
     const live = pastTheEnd(text);
     const { session, compute } = live;
     const at = Math.ceil(session.getState().cursor);
-    session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'crash', { isPressed: true });
+    session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'crash', { actsAt: at });
     compute();
-    atOnce(makeRoom(session, session.getState().lastEdit.before));
+    atOnce(makeRoom(session));
     return { ...live, at };
   }
 

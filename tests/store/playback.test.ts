@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addFault, setSeed } from '../../src/store/edits.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 /** Each reading of its clock takes a millisecond, so that little is computed at once. */
@@ -21,7 +21,10 @@ describe('playback', () => {
   it('keeps the playhead in view, and stops at the end', () => {
     const { session, player, compute } = open();
     expect(compute().status).toBe('finished');
-    session.setState({ window: { from: 0, to: 1000 }, follows: false, speed: 10, playing: true });
+    session.setView({ window: { from: 0, to: 1000 } });
+    session.follow(false);
+    session.setSpeed(10);
+    session.play();
     while (player.isPlaying()) {
       player.move(100);
       const { cursor, window } = session.getState();
@@ -33,8 +36,10 @@ describe('playback', () => {
   it('computes no further than the view during a drag', () => {
     const { session, compute } = open();
     session.edit(addFault({ kind: 'crash', process: 'S1', at: 1000 }), 'drag', { settled: false });
-    expect(compute().reached).toBeGreaterThanOrEqual(session.getState().window.to);
-    expect(compute().reached).toBeLessThan(2 * session.getState().window.to);
+    compute();
+    const { draft } = session.getState();
+    expect(draft.reached).toBeGreaterThanOrEqual(session.getState().window.to);
+    expect(draft.reached).toBeLessThan(2 * session.getState().window.to);
   });
 
   it('computes the old run of a what-if too', () => {
@@ -67,7 +72,7 @@ describe('a computation that the user has stopped', () => {
     session.seek(10_000_000);
     expect(compute().status).toBe('running');
     expect(compute().reached).toBeGreaterThanOrEqual(10_000_000);
-    session.play(true);
+    session.play();
     expect(player.needsComputing()).toBe(true);
   });
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { currentChapter } from '../../src/store/chapter.ts';
 import { addFault } from '../../src/store/edits.ts';
-import { SPEEDS } from '../../src/store/play-state.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession, NO_SURROUNDINGS } from '../../src/store/session/session.ts';
+import { SPEEDS } from '../../src/store/speeds.ts';
 import { seekKeyMoment, stepMoment } from '../../src/store/stepping.ts';
 import { readingMs } from '../../src/store/tempo.ts';
 import { keyMoment, moments } from '../../src/story/moments/moments.ts';
@@ -37,7 +37,7 @@ function open() {
 
 it('rests exactly at each moment, and takes a few seconds to the next however far it is', () => {
   const { session, frames } = open();
-  session.play(true);
+  session.play();
   const seen = frames();
   expect(seen.at(-1)).toBe(20_000_000);
   for (const [index, at] of times.slice(0, -1).entries()) {
@@ -78,7 +78,8 @@ it('finds the key moment of a run that is not computed yet', () => {
 describe('at the opening', () => {
   const opened = (state = {}) => {
     const session = createSession(run.scenario, run.protocol);
-    session.setState({ playing: true, isResting: true, ...state });
+    session.surround({ ...NO_SURROUNDINGS, allowsMotion: true });
+    session.start(state);
     return { session, player: sessionPlayer(session) };
   };
   const msToFirstMoment = (state?) => {

@@ -4,7 +4,7 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { addFault, type Edit, setTitle } from '../../src/store/edits.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { setDuration, setNetwork } from '../../src/store/setting-edits.ts';
 import { scenarioOf } from '../laws/run.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../src/core/model/scenario.ts';
 import { addFault, changeFault, setTitle } from '../../src/store/edits.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 const raft = scenarioOf('raft seed=42 duration=3s\n@1s..2s pause S1');
@@ -17,7 +17,7 @@ describe('an edit', () => {
     const session = sessionOf(scenarioOf('raft seed=42 duration=3s\nmodel process=crash-stop'));
     const before = session.getState().simulation;
     session.edit(addFault({ kind: 'restart', process: 'S1', at: 1_000_000 }), 'restart S1');
-    expect(session.getState()).toMatchObject({ past: [], notice: { undoable: false } });
+    expect(session.getState()).toMatchObject({ past: [], notice: { offers: undefined } });
     expect(session.getState().notice?.text).toMatch(/restart/);
     expect(session.getState().simulation).toBe(before);
   });
@@ -30,7 +30,7 @@ describe('an edit', () => {
     expect(scenarioIn(session).faults).toMatchObject([{ at: 1_400_000 }]);
     session.undo();
     expect(scenarioIn(session)).toBe(raft.scenario);
-    expect(session.getState()).toMatchObject({ past: [], dragBase: undefined });
+    expect(session.getState()).toMatchObject({ past: [], isDragging: false });
   });
 
   it('after an undo ends what could be done again', () => {

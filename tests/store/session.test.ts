@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { setSeed } from '../../src/store/edits.ts';
-import { createSession, isCatchingUp } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
+import { isCatchingUp } from '../../src/store/session/state.ts';
 import { runOf, withinMemory } from '../../src/store/undo.ts';
 import { scenarioOf, whole } from '../laws/run.ts';
 
@@ -92,7 +93,7 @@ it('takes the view along where an edit, undo or the end of a what-if makes the r
   session.fork();
   for (const shorten of ways) {
     session.edit(() => MINUTE.scenario, 'longer');
-    session.setState({ cursor: 50_500_000, window: { from: 50_000_000, to: 51_000_000 } });
+    session.setView({ cursor: 50_500_000, window: { from: 50_000_000, to: 51_000_000 } });
     shorten();
     expect(session.getState()).toMatchObject({ cursor: 2_000_000, window: { from: 1_000_000, to: 2_000_000 } });
   }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { addFault } from '../../src/store/edits.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { shownMoveOf } from '../../src/store/shown-move.ts';
 import { dragHorizon } from '../../src/story/view/view.ts';
 import { scenarioOf } from '../laws/run.ts';
@@ -10,7 +10,7 @@ it('shows a slow move at its start, now and then, and at its end', () => {
   let [work, now] = [0, 0];
   const session = createSession(scenario, protocol, () => (work += 100));
   const shown = shownMoveOf(session, () => now);
-  const isCurrent = () => shown.getState() === session.getState().simulation;
+  const isCurrent = () => shown.getState() === session.getState().draft;
   const move = (at, settled) => session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'drag', { settled });
   session.setWindow({ from: 0, to: 2_000_000 });
   for (const at of [1000, 2000]) {
@@ -22,7 +22,7 @@ it('shows a slow move at its start, now and then, and at its end', () => {
   now += 500;
   session.compute(600_000, Infinity);
   expect(isCurrent()).toBe(true);
-  session.compute(dragHorizon(session.getState()), Infinity);
+  session.compute(dragHorizon({ ...session.getState(), simulation: session.getState().draft }), Infinity);
   expect(isCurrent()).toBe(true);
   move(2000, true);
   expect(shown.getState()).toBeUndefined();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { stepMoment } from '../../src/store/stepping.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { runText } from '../support/gallery-run.ts';

@@ -1,6 +1,6 @@
 /** A what-if keeps the old run beside the new one, and leads to either. */
 import { describe, expect, it } from 'vitest';
-import { createSession } from '../../src/store/session.ts';
+import { createSession } from '../../src/store/session/session.ts';
 import { eventsOf, scenarioOf, whole } from '../laws/run.ts';
 
 const { scenario, protocol } = scenarioOf('raft seed=42 duration=3s');

@@ -4,7 +4,7 @@ import { openPage } from './open-page.ts';
 
 export async function loadPresses() {
   const { session } = await openPage();
-  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => {} }));
   const app = {
     ...(await import('../laws/run.ts')),
     ...(await import('../../src/story/origin.ts')),
@@ -20,7 +20,7 @@ export async function loadPresses() {
     ...(await import('../../src/core/sim/staging/written.ts')),
     ...(await import('../../src/store/edits.ts')),
     ...(await import('../../src/store/setting-edits.ts')),
-    ...(await import('../../src/store/follow-edit.ts')),
+    ...(await import('../../src/store/playback.ts')),
     ...(await import('../../src/store/live.ts')),
     ...(await import('../../src/store/last-changes.ts')),
     ...(await import('../../src/store/follow-roles.ts')),
@@ -115,13 +115,13 @@ export async function loadPresses() {
       const next = Math.min(trace.countAt(session.getState().cursor) + pick([0, 3, 20, 60]), trace.length - 1);
       session.seek(Math.min(Math.max(trace.at(next), session.getState().cursor), scenario.duration));
       pressedAt = session.getState().cursor;
-      const { lastEdit, past } = session.getState();
+      const { past } = session.getState();
       const meant = presses[kind](pick);
-      session.play(false);
+      session.pause();
       compute();
       const now = session.getState();
       isEdited = now.past.length > past.length;
-      if (now.lastEdit && now.lastEdit !== lastEdit) app.atOnce(app.makeRoom(session, now.lastEdit.before));
+      if (now.lastEdit?.needsRoom) app.atOnce(app.makeRoom(session));
       compute();
       return isEdited ? meant : undefined;
     },

@@ -19,7 +19,6 @@ import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from 
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
 import { NotKept } from '../pages/layout/not-kept.tsx';
-import { followEdits } from '../player/effects/follow-edits.ts';
 import { preloadLaterParts } from '../player/frame/later-parts.ts';
 import { isInCourse } from '../tools/lms/in-course.ts';
 import { ShareDialog } from '../tools/share/share-dialog.tsx';
@@ -55,7 +54,6 @@ export function App() {
   // The next page may have a run.
   useEffect(() => void (isRunPage || preloadLaterParts()), [isRunPage]);
   useEffect(restorePlace, []);
-  useEffect(followEdits, []);
   useEffect(followSystemTheme, []);
   useEffect(() => (EMBEDDED ? undefined : showComparisons()), []);
   useFileDrops();

@@ -9,7 +9,7 @@ import { plannedRun } from '../../store/live.ts';
 import type { Change } from '../../story/changed-lines.ts';
 import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { Button } from '../base/controls/button.tsx';
-import { session, useSession } from '../document/session/session.ts';
+import { session, useSession, useWithPlayhead } from '../document/session/session.ts';
 import { useVeil } from '../document/session/veil.ts';
 import styles from './notices.module.css';
 
@@ -29,7 +29,7 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
   const isVeiled = useVeil() !== undefined;
   const changes = steps.toReversed().flatMap((step) => step.changes);
   // While the future is hidden, a change is told once the playhead has reached it.
-  const shownUntil = useSession(({ cursor }) =>
+  const shownUntil = useWithPlayhead(({ cursor }) =>
     isVeiled ? Math.max(0, ...changes.map(({ knownAt }) => knownAt).filter((at) => at <= cursor)) : Infinity,
   );
   const texts = [...new Set(changes.filter(({ knownAt }) => knownAt <= shownUntil).map(({ text }) => text))];
@@ -79,7 +79,7 @@ function useSteps(first: Scenario): readonly [readonly Step[], (until: TrueTime)
   const [steps, setSteps] = useState(() => stepsSince(first));
   const before = useSession(({ past }) => past.at(-1)?.scenario);
   const ended = useSession((state) => {
-    const run = plannedRun(state, state.dragBase);
+    const run = plannedRun(state);
     return run.status === 'running' ? undefined : run.scenario;
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the changes are read again when the run has ended

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import type { Session } from '../../store/session.ts';
+import type { Session } from '../../store/session/state.ts';
 import controls from '../../views/ui/controls.module.css';
 import { extra } from '../../views/ui/lazy.tsx';
 import { useTimeout } from '../../views/ui/use-timeout.ts';
@@ -22,7 +22,7 @@ const ChangesNotice = extra(async () => (await import('./changes-notice.tsx')).C
 export function Notices() {
   const notice = useSession((state) => state.notice);
   const broken = useFindings().verdicts.find(({ holds, type }) => holds === false && type === 'safety')?.claim;
-  const dragging = useSession((state) => state.dragBase !== undefined);
+  const dragging = useSession((state) => state.isDragging);
   const [first, setFirst] = useState<Scenario>();
   // A page that opens with a history has no news.
   useEffect(
@@ -36,7 +36,8 @@ export function Notices() {
   const isStory = useIsStory();
   // These places have a button that undoes edits, and nothing may cover their picture.
   const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
-  const shown = notice !== undefined && notice !== hidden && !notice.isSpokenOnly && !(isQuiet && notice.undoable);
+  const shown =
+    notice !== undefined && notice !== hidden && !notice.isSpokenOnly && !(isQuiet && notice.offers === 'undo');
   return (
     <>
       <p className={controls.unseen} aria-live="polite">
@@ -45,7 +46,7 @@ export function Notices() {
       {shown && (
         <aside className={styles.notice} data-top={isQuiet} aria-label={strings.lastChange}>
           <span>{notice.text}</span>
-          {notice.undoable && (
+          {notice.offers === 'undo' && (
             <Button look="plain" onClick={() => session.undo()}>
               {strings.undo}
             </Button>

@@ -8,6 +8,6 @@ export function showComparisons(): () => void {
   return session.subscribe(({ selection }, { selection: before }) => {
     if (selection === before || selection?.kind !== 'event' || selection.other === undefined) return;
     useUi.setState({ tab: 'events', popover: undefined });
-    session.setState({ notice: undefined });
+    session.tell(undefined);
   });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { advance, begin, furthestOf, rewind } from '../../../src/core/sim/engine/simulation.ts';
-import { createSession } from '../../../src/store/session.ts';
+import { createSession } from '../../../src/store/session/session.ts';
 import { measureScene } from '../../../src/tell/still-scene.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { runText } from '../../support/gallery-run.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { changeFault } from '../../../src/store/edits.ts';
-import { createSession } from '../../../src/store/session.ts';
+import { createSession } from '../../../src/store/session/session.ts';
 import { endOfNewFault, showing, shownWindow } from '../../../src/story/view/view.ts';
 import { draggedLine } from '../../../src/views/timeline/fault-track/fault-moves.ts';
 import { scenarioOf } from '../../laws/run.ts';
@@ -19,7 +19,7 @@ function opened(text) {
 function folded(text, window) {
   const { session } = opened(text);
   const { excerpt: axis } = timelineOf(session.getState().simulation, { at: 0, window }).laneArea;
-  session.setState({ axis });
+  session.setAxis(axis);
   return { session, axis };
 }
 
@@ -52,7 +52,7 @@ describe('the view of a run', () => {
     for (const by of [40, 170, 333, -60]) {
       const next = draggedLine({ part: 'body', original, from, to, by, fine: false }, scaleNow(), 10_000_000);
       session.edit(changeFault(0, next), 'move', { settled: false });
-      const [{ at, until }] = session.getState().simulation.scenario.faults;
+      const [{ at, until }] = session.getState().draft.scenario.faults;
       expect(Math.abs(xOf(scaleNow(), at) - from - by)).toBeLessThan(8);
       expect(until - at).toBe(300_000);
     }
@@ -66,7 +66,7 @@ describe('the view of a run', () => {
     const [fault] = session.getState().simulation.scenario.faults;
     const reachedWith = (at) => {
       session.edit(changeFault(0, { ...fault, at, until: at + 300_000 }), 'move', { settled: false });
-      return session.getState().simulation.reached;
+      return session.getState().draft.reached;
     };
     expect(reachedWith(5_001_000)).toBe(Math.max(Math.ceil(axis.folds.at(-1).from), 5_801_000));
     expect(reachedWith(18_000_000)).toBe(18_800_000);

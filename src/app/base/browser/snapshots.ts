@@ -5,7 +5,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { isPointerAhead } from '../../../scheduling/follower.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp } from '../../../store/session/state.ts';
 import {
   canWait,
   coversView,
@@ -20,7 +20,7 @@ const BACK_OFF = { renders: 12, frames: 4, maxMs: 320 } as const;
 const GROWTH_INTERVAL_MS = 1000;
 
 export function createSnapshots<State>(
-  store: StoreApi<State>,
+  store: { readonly getState: () => State; readonly subscribe: (listener: () => void) => unknown },
   select: (state: State) => SnapshotSource,
 ): StoreApi<Snapshot> {
   let last = select(store.getState());
@@ -38,7 +38,7 @@ export function createSnapshots<State>(
       const start = performance.now();
       const now = select(store.getState());
       // On a slow machine the timeline alone follows a dragged fault, and the rest waits until the pointer rests.
-      const isBesideDrag = now.dragBase !== undefined && now.hasTimeline;
+      const isBesideDrag = now.isDragging && now.hasTimeline;
       const isMoving = isBesideDrag && (isPointerAhead() || !isSameScenario(now.simulation.scenario, dragged));
       dragged = now.simulation.scenario;
       if (isBesideDrag && isCatchingUp(now)) return;

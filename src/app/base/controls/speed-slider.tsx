@@ -1,6 +1,6 @@
 /** A logarithmic slider for the playback speed. */
 import * as strings from '#strings/controls.ts';
-import { SPEEDS } from '../../../store/play-state.ts';
+import { SPEEDS } from '../../../store/speeds.ts';
 import { Slider } from './slider.tsx';
 
 const STEPS_PER_DOUBLING = 4;

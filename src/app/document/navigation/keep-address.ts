@@ -10,7 +10,7 @@ import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
 import { keepPlace } from '../saving/left-at.ts';
 import { saveOpenFields } from '../saving/open-fields.ts';
 import { keepUndo } from '../saving/undo-history.ts';
-import { useLinkQuestion } from '../session/link-question.ts';
+import { useLinkWords } from '../session/link-question.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 
@@ -22,11 +22,11 @@ export function keepAddress(): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const write = () => {
     timer = undefined;
-    const { past, dragBase } = session.getState();
+    const { past, isDragging } = session.getState();
     // A first visit and a gallery run keep their own address until something is edited.
     const isSaved = (getOpen().savedId ?? history.state?.run) !== undefined;
     const own = past.length === 0 && !isSaved && kindOfLink(currentHash()).kind !== 'scenario';
-    if (!own && dragBase === undefined) writeAddress();
+    if (!own && !isDragging) writeAddress();
     if (!hasNewHash()) keepPlace();
   };
   const writeSoon = () => {
@@ -36,18 +36,19 @@ export function keepAddress(): () => void {
   noteEdits(session.getState());
   const unsubscribe = session.subscribe((now, before) => {
     const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
-    noteEdits(now);
+    noteEdits(session.getState());
     if (edited && unsaved.size > 0) void keepRuns();
-    const isMoved = (['cursor', 'window', 'isTrueTime', 'selection'] as const).some((key) => now[key] !== before[key]);
+    const isMoved = (['window', 'isTrueTime', 'selection'] as const).some((key) => now[key] !== before[key]);
     // Opening another run pauses too.
     const isPaused = before.playing && !now.playing && now.opening === before.opening;
     if (edited || isPaused || (isMoved && !now.playing)) writeSoon();
     if (isPaused) keepPlace();
   });
+  const stopFollowing = session.playhead.subscribe(() => session.getState().playing || writeSoon());
   const stopWatching = useUi.subscribe((now, before) => {
     if (now.figure !== before.figure || now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
   });
-  const stopAsking = useLinkQuestion.subscribe((now, before) => {
+  const stopAsking = useLinkWords.subscribe((now, before) => {
     if (before.question !== undefined && now.question === undefined) writeSoon();
   });
   const onLeave = () => {
@@ -72,6 +73,7 @@ export function keepAddress(): () => void {
   addEventListener('pageshow', clearAddressChanges);
   return () => {
     unsubscribe();
+    stopFollowing();
     stopWatching();
     stopAsking();
     clearTimeout(timer);

@@ -33,6 +33,6 @@ export async function openText(text: string, view?: LinkView): Promise<readonly 
     writeAddress();
   } else if (scenario.code !== undefined) showView(isPuzzle ? 'hand' : 'code');
   noteInput({ warnings });
-  session.play(view === undefined && !isPuzzle && allowsMotion());
+  if (view === undefined && !isPuzzle && allowsMotion()) session.play();
   return [];
 }

@@ -2,9 +2,9 @@
 
 import { create } from 'zustand';
 import { goesOn, isPastEnd } from '../../../store/live.ts';
-import type { Session } from '../../../store/session.ts';
+import type { SessionNow } from '../../../store/session/state.ts';
 import { isAtEnd } from '../../../story/moments/shown-moment.ts';
-import { session, useSession } from '../session/session.ts';
+import { session, useWithPlayhead } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 import { useVeil } from '../session/veil.ts';
 import { useOpen } from './open.ts';
@@ -14,18 +14,20 @@ import { usePresenting } from './presenting.ts';
 const useLeft = create(() => false);
 
 /** A lesson, a comparison and play by hand keep their pictures, and an edit is followed on the figure. */
-function isAtResult(state: Session, isPresented: boolean): boolean {
-  const { simulation, cursor, playing, pausesAtEnd, dragBase, lastEdit, past } = state;
+function isAtResult(state: SessionNow, isPresented: boolean): boolean {
+  const { simulation, cursor, playing, pausesAtEnd, isDragging, lastEdit, past } = state;
   // After a reload, only the steps of Undo show that the user has been playing.
   const isUntouched = pausesAtEnd && past.every(({ tried }) => tried !== undefined);
   const isPrepared = isUntouched || (isPresented && lastEdit?.pressedAt !== cursor);
-  return isPrepared && !playing && !dragBase && isAtEnd(simulation, cursor) && !isPastEnd(simulation) && goesOn(state);
+  return (
+    isPrepared && !playing && !isDragging && isAtEnd(simulation, cursor) && !isPastEnd(simulation) && goesOn(state)
+  );
 }
 
 export function useIsClosing(): boolean {
   const isPresented = useOpen((state) => state.isPresenting);
   const hasPen = usePresenting((state) => state.pen);
-  const isThere = useSession((state) => isAtResult(state, isPresented));
+  const isThere = useWithPlayhead((state) => isAtResult(state, isPresented));
   // The picture shows an open rule's comparison.
   const isFree = useUi(({ shownPane, openRule }) => shownPane === 'stage' && openRule === undefined);
   const hasLeft = useLeft();
@@ -35,8 +37,10 @@ export function useIsClosing(): boolean {
 export function leaveClosing(): void {
   if (useLeft.getState()) return;
   useLeft.setState(true, true);
-  const stop = session.subscribe((now, before) => {
-    if (now.cursor === before.cursor && now.opening === before.opening) return;
+  const { cursor, opening } = session.getState();
+  const stop = session.subscribeWithPlayhead(() => {
+    const now = session.getState();
+    if (now.cursor === cursor && now.opening === opening) return;
     stop();
     useLeft.setState(false, true);
   });

@@ -17,6 +17,6 @@ export function canMark(open: ReturnType<typeof getOpen>): boolean {
 export function editSentence(): void {
   const sentence = document.querySelector('[data-sentence="moment"]');
   if (sentence === null || !canMark(getOpen())) return;
-  session.play(false);
+  session.pause();
   openPopover({ kind: 'moment' }, sentence.getBoundingClientRect());
 }

@@ -4,15 +4,18 @@ import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { Recording } from '../../../store/recording.ts';
-import type { Session } from '../../../store/session.ts';
+import type { SessionAside } from '../../../store/session/session.ts';
+import type { Session, SessionNow } from '../../../store/session/state.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { leaveUnrelatedPath } from '../../base/browser/leave-path.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
+import { watchMotion } from '../session/playing.ts';
 import { session } from '../session/session.ts';
 import { NO_LESSON, type Pane, type Ui, useUi } from '../session/ui.ts';
 import { useSelected } from '../session/use-selected.ts';
 import type { OpenLesson } from './open-lesson.ts';
 import { type Crumb, type Page, WORKBENCH, type WorkbenchPage } from './page.ts';
+import { surround, surroundingsOf } from './surroundings.ts';
 import { rememberedDraft } from './writing.ts';
 
 interface Open {
@@ -39,8 +42,7 @@ interface Open {
   readonly setAside?: SetAside | undefined;
 }
 
-interface SetAside {
-  readonly state: Session;
+interface SetAside extends SessionAside {
   readonly view: Partial<Ui>;
   readonly savedId: string | undefined;
 }
@@ -67,11 +69,11 @@ const store = createStore<Open>(() => ({
   isPresenting: false,
 }));
 
-// A lesson is about the run that it was written for.
-store.subscribe(({ lesson, isWriting }) => {
-  const keepsEnd = lesson !== undefined || isWriting;
-  if (keepsEnd !== session.getState().keepsEnd) session.setState({ keepsEnd });
-});
+const tellSession = () => surround(store.getState());
+store.subscribe(tellSession);
+useUi.subscribe(tellSession);
+watchMotion(tellSession);
+tellSession();
 
 export const getOpen = store.getState;
 export const subscribeToOpen = store.subscribe;
@@ -83,7 +85,7 @@ export function useOpen<Value>(select: (open: Open) => Value): Value {
 export const currentPage = (): Page => getOpen().page;
 export const usePage = (): Page => useOpen(({ page }) => page);
 export const hasNewHash = (): boolean => currentHash() !== getOpen().hash;
-export const workbenchState = (): Session => getOpen().setAside?.state ?? session.getState();
+export const workbenchState = (): SessionNow => getOpen().setAside?.state ?? session.getState();
 
 /** Whether the page has the session's run in its player, where it can be edited. */
 export function showsRun({ page, pageRun }: Open): boolean {
@@ -138,7 +140,6 @@ export const showLesson = (lesson: OpenLesson): void => store.setState({ lesson 
 
 export function setPresenting(isPresenting: boolean): void {
   useUi.setState({ isStepwise: isPresenting });
-  session.setState({ isResultHidden: false, isPresenting, openCopy: undefined });
   store.setState({ isPresenting });
 }
 
@@ -153,17 +154,16 @@ export function openPageRun(run: PageRun): void {
   store.setState({ pageRun: run, setAside: workbenchToKeep(), savedId: undefined });
   useUi.setState({ figure: run.figure, pane: run.pane, popover: undefined, ...(isFirst && { tab: 'guide' }) });
   if (run.recorded === undefined) return session.open(run.scenario, run.protocol, run.at, run.shows);
-  session.show(run.recorded.simulation, run.at);
-  session.setState({ recording: run.recorded.recording });
+  session.show(run.recorded.simulation, run.at, run.recorded.recording);
 }
 
 export function closePageRun(): void {
   if (getOpen().setAside === undefined) return;
-  const { state, view, savedId } = workbenchToKeep();
+  const { view, savedId, ...aside } = workbenchToKeep();
   // While the session changes hands, neither the page nor the workbench takes that for an edit.
   store.setState({ pageRun: undefined, savedId });
   useUi.setState({ ...view, popover: undefined });
-  session.setState({ ...state, notice: undefined, isPresenting: getOpen().isPresenting }, true);
+  session.restore(aside, surroundingsOf(getOpen()));
   store.setState({ setAside: undefined });
 }
 
@@ -171,8 +171,9 @@ export function closePageRun(): void {
 function workbenchToKeep(): SetAside {
   const { setAside, savedId } = getOpen();
   const { figure, pane, tab, statechartOf } = useUi.getState();
-  const state = session.getState();
-  if (setAside === undefined) return { state, view: { figure, pane, tab, statechartOf }, savedId };
+  const current = session.setAside();
+  const { state } = current;
+  if (setAside === undefined) return { ...current, view: { figure, pane, tab, statechartOf }, savedId };
   const isEdited = state.past.length + state.future.length > 0;
-  return isEdited && savedId !== undefined && savedId === setAside.savedId ? { ...setAside, state } : setAside;
+  return isEdited && savedId !== undefined && savedId === setAside.savedId ? { ...setAside, ...current } : setAside;
 }

@@ -39,7 +39,7 @@ export function restorePlace(): void {
   // Earlier releases had the question in a dialog.
   const dialog: string | undefined = useUi.getState().dialog;
   if (dialog === 'explore' || dialog === 'goal') openQuestion(dialog === 'goal' ? dialog : undefined);
-  session.watchAt(cursor);
-  session.play(playing);
+  session.stop(cursor);
+  if (playing) session.play();
   if (notice !== undefined) session.tell(notice);
 }

@@ -31,11 +31,8 @@ export function present(): void {
   closePopover();
   closePath();
   const { playing, pausesAtEnd, simulation } = session.getState();
-  if (getOpen().lesson === undefined && playing && pausesAtEnd && !isPastEnd(simulation)) {
-    session.play(false);
-    session.seek(0);
-  }
-  session.setState({ notice: undefined });
+  if (getOpen().lesson === undefined && playing && pausesAtEnd && !isPastEnd(simulation)) session.stop(0);
+  session.tell(undefined);
   usePresenting.setState({ blank: false, code: false, pen: false });
   setPresenting(true);
   document.documentElement.requestFullscreen?.()?.catch(() => {}); // if denied, present in the window

@@ -7,7 +7,7 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Lineage } from '../../../store/lineage.ts';
 import { plannedRun } from '../../../store/live.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session, SessionNow } from '../../../store/session/state.ts';
 import type { OpenRun } from '../../../store/undo.ts';
 import { listedTitle } from '../../../story/title.ts';
 import { newId } from '../../base/browser/new-id.ts';
@@ -43,9 +43,9 @@ let opening = -1;
 export const unsaved = new Map<Work, UnsavedRun>();
 
 /** Queues the session's scenario for saving if it has changed. A run that was only viewed is not saved. */
-export function noteEdits(state: Session): void {
+export function noteEdits(state: SessionNow): void {
   if (getOpen().pageRun?.recorded !== undefined) return;
-  const { simulation, lineage, dragBase, past, opening: now } = state;
+  const { simulation, lineage, past, opening: now } = state;
   if (now !== opening) {
     opening = now;
     const first = past[0] ?? { lineage, scenario: simulation.scenario };
@@ -53,7 +53,7 @@ export function noteEdits(state: Session): void {
     workOf(first.lineage).scenario ??= first.scenario;
   }
   const work = workOf(lineage);
-  if (dragBase === undefined && !isSameScenario(work.scenario, simulation.scenario)) noteWork(state);
+  if (!isSameScenario(work.scenario, simulation.scenario)) noteWork(state);
   // The history entry names the record at once, because the user may leave before it is written.
   setCurrentRunId(work.revision > 0 || work.known !== undefined || unsaved.has(work) ? work.id : undefined);
 }

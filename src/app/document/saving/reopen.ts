@@ -31,7 +31,7 @@ export async function readSavedRun(
     const left = at ?? placeOf(run.id).at ?? run.at;
     session.open(scenario, protocol, left);
     attachToRecord(run);
-    if (left > scenario.duration) session.watchAt(left);
+    if (left > scenario.duration) session.stop(left);
   });
 }
 

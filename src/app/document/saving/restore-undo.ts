@@ -4,7 +4,7 @@ import { bringsCode } from '../../../core/scenario/link/link-kind.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { type Lineage, newLineage } from '../../../store/lineage.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
 import { readStored, removeStored } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
@@ -30,7 +30,7 @@ export async function restoreUndo(): Promise<void> {
     // A page opens its own run and then the saved one, which may have the same text.
     queueMicrotask(stop);
     removeStored(UNDO);
-    session.setState(stacksOf(now, stored, past, future));
+    session.restoreUndo(stacksOf(now, stored, past, future));
   });
 }
 

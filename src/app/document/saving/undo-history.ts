@@ -13,7 +13,7 @@ export const UNDO: StoredFormat = { key: 'lightcone.undo', version: 1, where: 's
 /** A text as the one before it, with all between its first `head` and its last `tail` characters replaced. */
 type Difference = readonly [head: number, middle: string, tail: number];
 
-export interface StoredStep extends Pick<UndoEntry, 'label' | 'heldAt' | 'isReplaced' | 'tried'> {
+export interface StoredStep extends Pick<UndoEntry, 'label' | 'heldAt' | 'isReplaced' | 'tried' | 'pressed'> {
   readonly text: Difference;
   /** An index into `records`. */
   readonly lineage: number;
@@ -57,11 +57,11 @@ export function keepUndo(): void {
 function storedSteps(steps: readonly UndoEntry[], shown: string, lineages: readonly Lineage[]): readonly StoredStep[] {
   let before = shown;
   return steps.toReversed().map((step) => {
-    const { label, heldAt, isReplaced, tried, lineage } = step;
+    const { label, heldAt, isReplaced, tried, pressed, lineage } = step;
     const whole = stepTexts.get(step) ?? printCommented(step.scenario, step.protocol);
     const text = difference(before, whole);
     before = whole;
-    return { label, heldAt, isReplaced, tried, text, lineage: lineages.indexOf(lineage) };
+    return { label, heldAt, isReplaced, tried, pressed, text, lineage: lineages.indexOf(lineage) };
   });
 }
 

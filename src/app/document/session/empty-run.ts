@@ -2,7 +2,7 @@
 import { assert } from '../../../core/base/assert.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { defineProtocol } from '../../../core/sim/define/define-protocol.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 
 const protocol = defineProtocol({ id: 'empty', title: '', kinds: {}, messages: {} });
 const parsed = parseExactText(protocol.id, () => protocol);

@@ -5,7 +5,6 @@ import { session } from './session.ts';
 export function goToEvent(event: EventId): void {
   const { trace } = session.getState().simulation;
   if (event < 0 || event >= trace.length) return;
-  session.play(false);
   session.select({ kind: 'event', event });
-  session.seek(trace.at(event));
+  session.pause(trace.at(event));
 }

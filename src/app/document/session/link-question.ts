@@ -1,58 +1,51 @@
 /** The question of the link that opened the run, and the one that is typed for a new link. */
 import { create } from 'zustand';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
-import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { hideResult } from './hide-result.ts';
-import { session } from './session.ts';
+import { session, useSession } from './session.ts';
 
-interface Asked {
+interface Words {
   readonly question?: string | undefined;
-  /** Nothing has been edited, and the run has not gone past the question's moment. The rest of it is hidden. */
-  readonly isOpen?: boolean;
   /** In Share. It takes the place of `question` there. */
   readonly typed?: string;
 }
 
-export const useLinkQuestion = create<Asked>(() => ({}));
+/** They belong to one `opening` of the session, so another run has none. */
+export const useLinkWords = create<Words & { readonly opening?: number }>(() => ({}));
 
-let stopWatching = () => {};
+export function useLinkQuestion(): Words {
+  const words = useLinkWords();
+  return useSession(({ opening }) => opening === words.opening) ? words : {};
+}
 
-session.subscribe((now, before) => {
-  if (now.opening === before.opening) return;
-  stopWatching();
-  useLinkQuestion.setState({}, true);
-});
+function currentWords(): Words {
+  const words = useLinkWords.getState();
+  return words.opening === session.getState().opening ? words : {};
+}
 
-/** The question stays until the user closes it, or opens another run. */
+function change(words: Words): void {
+  useLinkWords.setState({ ...currentWords(), ...words, opening: session.getState().opening }, true);
+}
+
+/** The question stays until the user closes it. Until they edit or play on, the rest of the run is hidden. */
 export function askLinkQuestion({ at, question, asked }: LinkView): void {
-  stopWatching();
-  useLinkQuestion.setState({ question: question ?? asked, isOpen: question !== undefined });
+  change({ question: question ?? asked });
   if (at === undefined || question === undefined) return;
-  session.play(false);
-  hideResult(at + 1);
-  stopWatching = session.subscribe((now, before) => {
-    if (now.cursor <= at && isSameScenario(now.simulation.scenario, before.simulation.scenario)) return;
-    stopWatching();
-    useLinkQuestion.setState({ isOpen: false });
-  });
+  session.stop();
+  session.ask(at);
 }
 
-export function closeLinkQuestion(): void {
-  stopWatching();
-  useLinkQuestion.setState({ question: undefined, isOpen: false });
-}
-
-export function typeQuestion(typed: string): void {
-  useLinkQuestion.setState({ typed });
-}
+export const closeLinkQuestion = (): void => change({ question: undefined });
+export const typeQuestion = (typed: string): void => change({ typed });
 
 /** The address keeps an open question open, so that a reload gives nothing away. */
-export function questionPairs({ question, isOpen }: Asked = useLinkQuestion.getState()): LinkView {
+export function questionPairs(): LinkView {
+  const { question } = currentWords();
   if (question === undefined) return {};
-  return isOpen ? { question } : { asked: question };
+  return session.getState().isAsked ? { question } : { asked: question };
 }
 
 /** The question of a link that Share makes. */
-export function sharedQuestion(state: Asked): LinkView {
-  return state.typed === undefined || state.typed === state.question ? questionPairs(state) : { question: state.typed };
+export function useSharedQuestion(): LinkView {
+  const { question, typed } = useLinkQuestion();
+  return typed === undefined || typed === question ? questionPairs() : { question: typed };
 }

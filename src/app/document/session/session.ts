@@ -1,22 +1,32 @@
-/** The page's one session, and the hooks that read it. */
+/** The page's one session, with the hooks that read it. */
 
 import { useEffect } from 'react';
-import { holdAt } from '../../../core/hand/play.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { plannedRun } from '../../../store/live.ts';
-import { playheadOf } from '../../../store/playhead.ts';
-import { createSession, type Session } from '../../../store/session.ts';
+import { type Session, type SessionNow, shownRun } from '../../../store/session/state.ts';
 import { shownMoveOf } from '../../../store/shown-move.ts';
 import { createSnapshots } from '../../base/browser/snapshots.ts';
-import { EMPTY_RUN } from './empty-run.ts';
+import { session } from './the-session.ts';
 import { useSelected } from './use-selected.ts';
 
-export const session = createSession(EMPTY_RUN.scenario, EMPTY_RUN.protocol);
+export { session };
 
+export const withPlayhead = { getState: session.getState, subscribe: session.subscribeWithPlayhead };
 const shownMove = shownMoveOf(session);
 let shownTimelines = 0;
-const snapshots = createSnapshots(session, (state) => ({ ...state, hasTimeline: shownTimelines > 0 }));
+const snapshots = createSnapshots(withPlayhead, (state) => {
+  const { cursor, playing, window, isDragging, selection } = state;
+  return {
+    simulation: shownRun(state),
+    cursor,
+    playing,
+    window,
+    isDragging,
+    selection,
+    hasTimeline: shownTimelines > 0,
+  };
+});
 
 /** While a timeline is on the page, it alone follows each move of a dragged fault. Otherwise the figure does. */
 export function useShownTimeline(): void {
@@ -32,9 +42,14 @@ export function useSession<Value>(select: (state: Session) => Value): Value {
   return useSelected(session, select);
 }
 
+/** `select` runs in every frame while the run plays, so it must be quick. */
+export function useWithPlayhead<Value>(select: (state: SessionNow) => Value): Value {
+  return useSelected(withPlayhead, select);
+}
+
 /** The scenario without a drag that is still going on, and without the time that watching has added. */
 export function useScenario(): Scenario {
-  return useSession((state) => plannedRun(state, state.dragBase).scenario);
+  return useSession((state) => plannedRun(state).scenario);
 }
 
 /** Whether a part of the run is played by hand. */
@@ -44,14 +59,18 @@ export function useHasHold(): boolean {
 
 /** Whether the playhead is in that part. */
 export function useIsHeld(): boolean {
-  return useSession(({ simulation, cursor }) => holdAt(simulation.scenario, cursor) !== undefined);
+  return useSession((state) => state.isHeld);
 }
 
 /** For marks that move in every frame. */
-export const playhead = playheadOf(session);
+export const playhead = playheadUpTo(() => Number.POSITIVE_INFINITY);
 
 /** The playhead, limited to the computed part of the run. */
-export const knownPlayhead = playheadOf(session, ({ simulation }) => Math.max(simulation.reached, 0));
+export const knownPlayhead = playheadUpTo(() => Math.max(shownRun(session.getState()).reached, 0));
+
+export function playheadUpTo(end: () => TrueTime) {
+  return { now: (): TrueTime => Math.min(session.getState().cursor, end()), subscribe: session.playhead.subscribe };
+}
 
 /** The run as it is drawn: throttled while it plays or grows, or a fault is dragged. */
 export function useSimulation(): Simulation {

@@ -3,7 +3,7 @@
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import { linkViewOf, type TimelineView, timelineViewOf } from '../../../story/view/timeline-view.ts';
 import { askLinkQuestion } from './link-question.ts';

@@ -15,7 +15,7 @@ export function useOutcome(run: Simulation): Outcome | undefined {
 /** The answer to the last edit. undefined until it is known, during a drag, and while the run's future is hidden. */
 export function useAnswer(): Answer | undefined {
   const isVeiled = useVeil() !== undefined;
-  return useSession((state) => (isVeiled || state.dragBase ? undefined : answerIn(state, state.simulation)));
+  return useSession((state) => (isVeiled || state.isDragging ? undefined : answerIn(state, state.simulation)));
 }
 
 /** Whether the run has an answer, or will have one. */

@@ -132,7 +132,7 @@ export function showView(view: string): void {
 }
 
 export function chooseRule(id: string, isOpen = true): void {
-  session.play(false);
+  session.pause();
   const { cursor, selection } = session.getState();
   useUi.setState({ tab: 'rules', rule: { id, isOpen, at: cursor, selection } });
 }

@@ -1,11 +1,12 @@
 /** Whether the run is hidden after the playhead, and why. Every view asks here, so that none reveals more than another. */
 import { useMemo } from 'react';
-import { holdAt } from '../../../core/hand/play.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import { plannedRun } from '../../../store/live.ts';
-import type { Session } from '../../../store/session.ts';
-import { session, useCursor, useSession, useSimulation } from './session.ts';
+import type { SessionNow } from '../../../store/session/state.ts';
+import { endOf } from '../../../story/view/first-view.ts';
+import { session, useCursor, useSimulation, withPlayhead } from './session.ts';
 import { type Ui, useUi } from './ui.ts';
+import { useSelected } from './use-selected.ts';
 
 /**
  * What the future waits for: the `answer` to a lesson's question, the `pick` of an event that answers one, the question
@@ -15,13 +16,11 @@ export type Veil = 'answer' | 'pick' | 'later step' | 'move' | 'presenter' | 're
 
 type Reasons = Pick<Ui, 'asking' | 'isStepwise'>;
 
-function veilOf({ asking, isStepwise }: Reasons, state: Session): Veil | undefined {
+function veilOf({ asking, isStepwise }: Reasons, state: SessionNow): Veil | undefined {
   if (asking !== undefined) return asking === 'event' ? 'pick' : asking === 'later' ? 'later step' : 'answer';
-  const { scenario, status, reached } = plannedRun(state);
-  if (holdAt(scenario, state.cursor) !== undefined) return 'move';
+  if (state.isHeld) return 'move';
   if (state.isResultHidden) return 'result';
-  const end = status === 'exhausted' ? reached : scenario.duration;
-  return isStepwise && state.cursor < end ? 'presenter' : undefined;
+  return isStepwise && state.cursor < endOf(plannedRun(state)) ? 'presenter' : undefined;
 }
 
 export function currentVeil(): Veil | undefined {
@@ -31,7 +30,8 @@ export function currentVeil(): Veil | undefined {
 export function useVeil(): Veil | undefined {
   const asking = useUi((state) => state.asking);
   const isStepwise = useUi((state) => state.isStepwise);
-  return useSession((state) => veilOf({ asking, isStepwise }, state));
+  // Only a presentation's veil ends at a time of its own.
+  return useSelected(isStepwise ? withPlayhead : session, (state) => veilOf({ asking, isStepwise }, state));
 }
 
 /** Every veil hides verdicts and effects. A learner who must pick an event has to see the events. */

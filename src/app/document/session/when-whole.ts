@@ -2,8 +2,7 @@
 
 import type { RunReading } from '../../../core/scenario/query/ask.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import type { Session } from '../../../store/session.ts';
-import type {} from '../../../teach/lesson/lesson.ts';
+import type { Session } from '../../../store/session/state.ts';
 import { session } from './session.ts';
 
 /** Calls `act` once with the finished run, unless another run replaces it first. */
@@ -19,6 +18,6 @@ export function whenWhole(act: (run: RunReading) => void): void {
   });
 }
 
-function wholeRunIn({ simulation, dragBase }: Session): RunReading | undefined {
-  return dragBase === undefined && simulation.status !== 'running' ? simulation : undefined;
+function wholeRunIn({ simulation, isDragging }: Session): RunReading | undefined {
+  return !isDragging && simulation.status !== 'running' ? simulation : undefined;
 }

@@ -4,7 +4,6 @@ import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
-import { playheadOf } from '../../../store/playhead.ts';
 import {
   durationOf,
   isStopped,
@@ -34,6 +33,7 @@ import { ComparedMap } from './compare-map.tsx';
 import styles from './compare-page.module.css';
 import { ComparedRuns } from './compare-runs.tsx';
 import { ComparedTexts } from './compare-texts.tsx';
+import { playheadOf } from './playhead.ts';
 import { RunCard } from './run-card.tsx';
 
 const VIEWS = [

@@ -7,7 +7,6 @@ import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { plainText, sentenceParts } from '../../../draw/sentence.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
-import { playheadOf } from '../../../store/playhead.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { figureTitles, isScene } from '../../../story/figure-titles.ts';
 import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
@@ -22,6 +21,7 @@ import { RunScene } from '../../player/picture/run-scene.tsx';
 import { StillTimeline, useFolded } from '../../player/picture/still-timeline.tsx';
 import { RUN_NAMES, useSnapshot } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
+import { playheadOf } from './playhead.ts';
 import { RunCard } from './run-card.tsx';
 
 export function ComparedRuns({ store }: { readonly store: SideBySideStore }) {

@@ -16,9 +16,9 @@ import { Button } from '../../base/controls/button.tsx';
 import { RichText } from '../../base/controls/rich-text.tsx';
 import { type PageRun, usePage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
-import { hideResult, playToDecision, showDecision, showResult } from '../../document/session/hide-result.ts';
+import { playToDecision, showDecision } from '../../document/session/hide-result.ts';
 import { goToKeyMoment } from '../../document/session/playing.ts';
-import { useSession } from '../../document/session/session.ts';
+import { session, useSession } from '../../document/session/session.ts';
 import { revealPicture } from '../../player/picture/reveal-aside.ts';
 import { Guess } from '../../tools/guess/guess.tsx';
 import { SlidesAndEmbedButtons } from '../../tools/share/slides-and-embed-buttons.tsx';
@@ -73,7 +73,7 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
   const isFixed = side === 'right';
   const keyAt = isFixed ? failure.fixedKeyAt : failure.keyAt;
   const goToKey = () => goToKeyMoment(run?.shows, keyAt);
-  const onOpened = () => (start === 'hidden' ? hideResult() : start === 'key' && goToKey());
+  const onOpened = () => (start === 'hidden' ? session.hideResult() : start === 'key' && goToKey());
   const isOpen = usePageRun(run, onOpened);
   return (
     <RunScreen
@@ -148,12 +148,12 @@ function FailureGuess({ failure: { id, guess: question }, goToKey }: FailureGues
   const skip = (decidedAt: TrueTime | undefined) => {
     revealPicture();
     if (decidedAt !== undefined) return showDecision(decidedAt);
-    showResult();
+    session.showResult();
     goToKey();
   };
   const play = () => {
     if (question === undefined) return;
-    hideResult(question.decidedAt);
+    session.hideResult(question.decidedAt);
     playToDecision(question.decidedAt);
     revealPicture();
   };

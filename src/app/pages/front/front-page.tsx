@@ -19,7 +19,6 @@ import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { TOPICS_ADDRESS, useTrail } from '../../document/open/trail.ts';
 import { startRun } from '../../document/session/playing.ts';
-import { session } from '../../document/session/session.ts';
 import { MoreBelow } from '../layout/more-below.tsx';
 import { RunHeader } from '../layout/run-header.tsx';
 import { RunScreen } from '../layout/run-screen.tsx';
@@ -31,10 +30,7 @@ import { NextStep } from './next-step.tsx';
 
 export function FrontPage() {
   const { value: run, failure } = useLoaded(loadFrontRun);
-  const isOpen = usePageRun(run, () => {
-    session.setState({ pausesAtEnd: false });
-    startRun();
-  });
+  const isOpen = usePageRun(run, () => startRun(undefined, false));
   return (
     <RunScreen
       isOpen={isOpen}

@@ -1,7 +1,7 @@
 /** Shows the speed, and opens the run's settings. */
 import { Settings2 } from 'lucide-react';
 import * as strings from '#strings/workbench.ts';
-import { SPEEDS } from '../../../store/play-state.ts';
+import { SPEEDS } from '../../../store/speeds.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';

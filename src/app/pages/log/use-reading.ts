@@ -39,7 +39,7 @@ function showLog(log: AnyLog, name: string, files: readonly File[]): void {
   else logStore.open(log, name);
   resetHinting('hints' in log ? log : undefined, files);
   openDialog(undefined);
-  session.play(false);
+  session.stop();
   if (currentPage().kind !== 'log') void navigate('#/log');
 }
 

@@ -25,7 +25,7 @@ export function playTest(test: ShownTest): void {
   const { isTrueTime, isWindowChosen } = before;
   // A playhead on the outcome stays on the outcome.
   const cursor = before.cursor >= before.simulation.reached ? simulation.reached : before.cursor;
-  session.setState({ ...clampView(simulation, { ...before, cursor }), isTrueTime, isWindowChosen });
+  session.setView({ ...clampView(simulation, { ...before, cursor }), isTrueTime, isWindowChosen });
 }
 
 function recordingOf(test: ShownTest): Recording {
@@ -61,5 +61,5 @@ async function editFaults(test: ShownTest, edit: Edit, settled: boolean): Promis
 }
 
 function showDraft(draft: Scenario | undefined): void {
-  session.setState(({ recording }) => ({ recording: recording && { ...recording, draft } }));
+  session.draftRecording(draft);
 }

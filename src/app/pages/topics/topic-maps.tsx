@@ -19,7 +19,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { useLoaded } from '../../base/browser/use-loaded.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { navigate } from '../../document/open/navigate.ts';
-import { playOn } from '../../document/session/playing.ts';
+import { session } from '../../document/session/session.ts';
 import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
 import { Part } from '../layout/cards.tsx';
@@ -65,5 +65,5 @@ function MapCard({ protocol, path, fault }: TopicMap) {
 
 async function playRun({ scenario, protocol }: Simulation, fault: Fault): Promise<void> {
   await navigate(encodeLink(withFault(scenario, fault), protocol, { at: fault.at }));
-  playOn();
+  session.start();
 }

@@ -15,7 +15,7 @@ import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { useOpen } from '../../document/open/open.ts';
-import { useSession } from '../../document/session/session.ts';
+import { useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { UndoChanges } from '../../player/frame/undo-changes.tsx';
@@ -44,7 +44,7 @@ function Run() {
   useEffect(leaveFocusToHost, []);
   const title = useSession(({ simulation: { scenario, protocol } }) => runTitle(scenario, protocol));
   const isEdited = useSession(({ past }) => past.length > 0);
-  const pausedAt = useSession(({ playing, cursor }) => (playing ? undefined : Math.round(cursor)));
+  const pausedAt = useWithPlayhead(({ playing, cursor }) => (playing ? undefined : Math.round(cursor)));
   const scenario = useSession((state) => state.simulation.scenario);
   const protocol = useSession((state) => state.simulation.protocol);
   const link = isEdited || isPastEnd({ scenario }) ? encodeLink(scenario, protocol) : currentHash();

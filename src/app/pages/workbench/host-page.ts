@@ -1,5 +1,4 @@
 /** How a frame behaves towards the page around it. Each function returns one that stops it. */
-import { suspendPlaying } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 
 /** The visible share of a frame at which it starts and stops playing. They differ, so that it does not stutter. */
@@ -11,25 +10,19 @@ const THRESHOLDS = Array.from({ length: 21 }, (_, step) => step / 20);
 /** A run that the reader has paused stays paused. */
 export function playOnlyInView(): () => void {
   let visible = 0;
-  let resume: (() => void) | undefined;
-  const suspend = () => {
-    if (session.getState().playing) resume = suspendPlaying();
-  };
   const observer = new IntersectionObserver(
     (entries) => {
       const height = entries.at(-1)?.intersectionRect.height ?? 0;
       visible = height === 0 ? 0 : height / Math.min(innerHeight, FULL_HEIGHT);
-      if (visible < VISIBLE.stops) suspend();
-      if (visible < VISIBLE.starts) return;
-      resume?.();
-      resume = undefined;
+      if (visible < VISIBLE.stops) session.suspend();
+      if (visible >= VISIBLE.starts) session.resume();
     },
     { threshold: THRESHOLDS },
   );
-  suspend();
+  session.suspend();
   observer.observe(document.documentElement);
   // A lesson starts to play later, once its run is computed.
-  const unsubscribe = session.subscribe(() => visible === 0 && suspend());
+  const unsubscribe = session.subscribe(({ playing }) => playing && visible === 0 && session.suspend());
   return () => {
     observer.disconnect();
     unsubscribe();

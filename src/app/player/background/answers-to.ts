@@ -8,7 +8,7 @@ import type { AnswerTo, InputOf, Question } from './questions.ts';
 export function answersTo<Name extends Question>(name: Name, delayMs: number) {
   return derived(async (job: Job<AnswerTo<Name> | undefined>, input: InputOf<Name> & object) => {
     await delay(delayMs, job.signal);
-    const { dragBase, simulation } = session.getState();
-    return ask(dragBase ?? simulation, name, input, job).catch(logFailure);
+    const { simulation } = session.getState();
+    return ask(simulation, name, input, job).catch(logFailure);
   });
 }

@@ -1,4 +1,4 @@
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import { getOpen, taskIn, useOpen } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { currentVeil, forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';

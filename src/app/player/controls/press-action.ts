@@ -1,7 +1,6 @@
 /** Carries out one of a topic's actions in the page's session. */
 import type { ControlAction } from '../../../core/sim/protocol/controls.ts';
 import { editAt } from '../../document/session/edit-at.ts';
-import { playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { editPoint } from '../offers/take-offer.ts';
@@ -16,7 +15,5 @@ export function pressAction(action: ControlAction): void {
   if (!found.ok) return session.tell(found.error);
   const { edit, label, note, awaits } = found.value;
   // A fault that waits has only its condition to be named by.
-  editAt(point.at, edit, awaits ? titleOfAction(simulation, action) : label);
-  if (note !== undefined) session.tell(note);
-  if (!point.world.isHeld) playOn();
+  editAt(point.at, edit, awaits ? titleOfAction(simulation, action) : label, { says: note, resumes: true });
 }

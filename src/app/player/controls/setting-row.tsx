@@ -7,7 +7,6 @@ import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { Slider } from '../../base/controls/slider.tsx';
-import { playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useSeesAhead } from '../background/use-sees-ahead.ts';
 import styles from './controls.module.css';
@@ -58,9 +57,8 @@ function change(setting: ShownSetting, value: number, isSettled = true): void {
   const label = strings.setTo(setting.title, text);
   if (setting.kind !== 'runs') return session.edit(setting.set(value), label, { settled: isSettled });
   const { scenario, protocol } = session.getState().simulation;
-  session.seek(0);
-  session.replace(setting.set(value)(scenario), protocol, label);
-  playOn();
+  session.replace(setting.set(value)(scenario), protocol, label, { at: 0 });
+  session.playFrom(0);
 }
 
 function SettingSlider({ id, setting }: { readonly id: string; readonly setting: ShownSlider }) {

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { remove } from '#strings/faults.ts';
 import * as strings from '#strings/topic-controls.ts';
 import { removeFault } from '../../../store/edits.ts';
-import { session, useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import styles from './controls.module.css';
 import { isWaitingAt, waitsOf } from './waiting.ts';
@@ -11,7 +11,7 @@ import { isWaitingAt, waitsOf } from './waiting.ts';
 export function WaitingLine() {
   const run = useSimulation();
   const waits = useMemo(() => waitsOf(run), [run]);
-  const wait = waits[useSession(({ cursor }) => waits.findLastIndex((one) => isWaitingAt(one, cursor)))];
+  const wait = waits[useWithPlayhead(({ cursor }) => waits.findLastIndex((one) => isWaitingAt(one, cursor)))];
   const fault = wait && run.scenario.faults[wait.fault];
   if (!wait || !fault) return null;
   const cancel = () => {

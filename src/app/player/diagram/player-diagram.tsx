@@ -69,7 +69,7 @@ function Picture() {
         drawing={builtUp}
         head={head}
         follows={placeOfTime(layout, step)}
-        onPointerDown={() => session.play(false)}
+        onPointerDown={() => session.pause()}
       />
     );
   return (

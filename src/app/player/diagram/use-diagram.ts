@@ -6,9 +6,9 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import { type RunDiagram, runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';
-import { isStopped } from '../../../store/session.ts';
+import { isStopped } from '../../../store/session/state.ts';
 import type { Sheet } from '../../../views/diagram/sheet-edits.ts';
-import { useSession, useSimulation } from '../../document/session/session.ts';
+import { useSession, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 
 export interface ShownDiagram extends RunDiagram {
   readonly run: Simulation;
@@ -22,7 +22,7 @@ const keptDiagram = memoize(diagramOf);
 export function useDiagram(): ShownDiagram {
   const run = useSimulation();
   const opening = useSession((state) => state.opening);
-  const isGrowing = !useSession(isStopped) && run.status === 'running';
+  const isGrowing = !useWithPlayhead(isStopped) && run.status === 'running';
   const shown = useRef({ run, opening });
   if (!isGrowing || opening !== shown.current.opening || run.reached >= shown.current.run.reached)
     shown.current = { run, opening };

@@ -74,7 +74,7 @@ export function BeforeAndNow({ row: { name, before, now }, baseline }: BeforeAnd
 export function ShowPath({ effect }: { readonly effect: Effect }) {
   const show = () => {
     const { simulation } = session.getState();
-    session.play(false);
+    session.pause();
     whenLoaded(import('./open-path.ts'), ({ openPath }) => openPath(simulation, effect), couldNotLoad);
   };
   return (

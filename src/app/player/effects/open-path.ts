@@ -12,7 +12,8 @@ export async function openPath(run: Simulation, effect: Effect): Promise<void> {
   const path = await schedule(withPath(run, effect), { priority: 'high' }).catch(logFailure);
   if (path === undefined || session.getState().simulation !== run || session.getState().playing) return;
   if (path.path.length === 0 || path.steps.length === 0) return session.tell(noPath);
-  session.setState({ selection: undefined, notice: undefined });
+  session.select(undefined);
+  session.tell(undefined);
   useUi.setState({ path, popover: undefined });
   const stop = session.subscribe(({ simulation, playing }) => {
     if (simulation === run && !playing) return;

@@ -70,13 +70,13 @@ export function PathView({ answer }: { readonly answer: EffectPath }) {
 function visit(span: TimeSpan): () => void {
   const { simulation, cursor, window, isWindowChosen } = session.getState();
   const end = span.to;
-  session.setState({ cursor: end, window: span, isWindowChosen: false });
-  const stop = session.subscribe((now) => (now.cursor < span.from - 1 || now.cursor > span.to + 1) && closePath());
+  session.setView({ cursor: end, window: span, isWindowChosen: false });
+  const stop = session.playhead.subscribe((at) => (at < span.from - 1 || at > span.to + 1) && closePath());
   return () => {
     stop();
     const now = session.getState();
     if (now.simulation === simulation && now.cursor === end && !now.playing)
-      session.setState({ cursor, window, isWindowChosen });
+      session.setView({ cursor, window, isWindowChosen });
   };
 }
 

@@ -12,7 +12,6 @@ export async function showWhy(effect: Effect | undefined): Promise<void> {
   const at = await schedule(decidingTime(run, effect), { priority: 'high' }).catch(logFailure);
   if (at === undefined || plannedRun(session.getState()) !== run) return;
   closePath();
-  session.play(false);
-  session.seek(at);
+  session.stop(at);
   revealPicture();
 }

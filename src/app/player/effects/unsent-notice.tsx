@@ -4,12 +4,11 @@ import { isNotSent } from '#strings/faults.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import { removeRequest } from '../../../store/setting-edits.ts';
 import type { Unsent } from '../../../story/outcome/unsent.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { editAt } from '../../document/session/edit-at.ts';
-import { playOn } from '../../document/session/playing.ts';
 import { session, useSession, useSimulation } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { drawnRequest, requestLabel } from '../offers/request-actions.ts';
@@ -57,8 +56,6 @@ function send({ entry, request }: Unsent, at: TrueTime | undefined): void {
   const point = editPoint(at);
   const offer = resendOffer(point, drawnRequest(session.getState().simulation, request));
   if (offer.obstacle !== undefined) return session.tell(offer.obstacle);
-  session.select(undefined);
-  editAt(point.at, (scenario) => offer.edit(removeRequest(entry)(scenario)), offer.label);
-  if (at !== undefined) session.seek(at);
-  playOn();
+  editAt(point.at, (scenario) => offer.edit(removeRequest(entry)(scenario)), offer.label, { deselects: true });
+  session.playFrom(at ?? session.getState().cursor);
 }

@@ -14,8 +14,8 @@ const effects = derived(({ signal }: Job<Effect | undefined>, run: Simulation, .
 /** The run is compared with the run without these faults. undefined until that is known, and while the future is hidden. */
 export function useEffectOf(faults: readonly number[]): Effect | undefined {
   const isVeiled = useVeil() !== undefined;
-  const run = useSession(({ simulation, dragBase, recording }) =>
-    isVeiled || dragBase || recording || simulation.status === 'running' ? undefined : simulation,
+  const run = useSession(({ simulation, isDragging, recording }) =>
+    isVeiled || isDragging || recording || simulation.status === 'running' ? undefined : simulation,
   );
   return useDerived(run && effects(run, ...faults));
 }

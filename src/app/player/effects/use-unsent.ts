@@ -9,9 +9,9 @@ const NONE: readonly Unsent[] = [];
 export function useUnsent(): readonly Unsent[] {
   const isVeiled = useVeil() !== undefined;
   const isLesson = useOpen(({ lesson }) => lesson !== undefined);
-  return useSession(({ simulation, dragBase, recording, past }) => {
+  return useSession(({ simulation, recording, past }) => {
     if (isVeiled || recording !== undefined || (isLesson && past.length === 0)) return NONE;
-    const unsent = unsentRequests(dragBase ?? simulation);
+    const unsent = unsentRequests(simulation);
     return unsent.length === 0 ? NONE : unsent;
   });
 }

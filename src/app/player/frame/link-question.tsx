@@ -2,17 +2,16 @@
 import { X } from 'lucide-react';
 import { closeThisNote } from '#strings/banner.ts';
 import { showTheResult } from '#strings/guess.ts';
-import { endOf } from '../../../story/view/first-view.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
-import { showResult } from '../../document/session/hide-result.ts';
 import { closeLinkQuestion, useLinkQuestion } from '../../document/session/link-question.ts';
-import { session } from '../../document/session/session.ts';
+import { session, useSession } from '../../document/session/session.ts';
 import styles from './link-question.module.css';
 
 export function LinkQuestion() {
-  const { question, isOpen } = useLinkQuestion();
+  const { question } = useLinkQuestion();
+  const isOpen = useSession((state) => state.isAsked);
   // One button for both jobs, so that the focus stays.
   return (
     <div className={styles.question} data-testid="link-question">
@@ -29,8 +28,6 @@ export function LinkQuestion() {
 }
 
 function goToResult(): void {
-  const { simulation, cursor } = session.getState();
-  useLinkQuestion.setState({ isOpen: false });
-  showResult();
-  session.seek(Math.max(cursor, endOf(simulation)));
+  session.showResult();
+  session.showEnd();
 }

@@ -7,7 +7,7 @@ import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { useHasHold, useSession } from '../../document/session/session.ts';
+import { useHasHold, useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { openPopover, useUi } from '../../document/session/ui.ts';
 import { whenLoaded } from '../../document/session/when-loaded.ts';
 import { RowsAfterEdit } from '../history/after-first-edit.tsx';
@@ -41,7 +41,7 @@ export function PictureFooter({ hasAnswer, isPressable, canCompare, hasButtons, 
 }
 
 function PressHint() {
-  const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
+  const mayPartition = useWithPlayhead(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
   return (
     <>
       <span className={styles.withLinks}>{strings.howToPress}</span>
@@ -54,7 +54,7 @@ function PressHint() {
 /** One button splits and heals, so that it keeps the focus. */
 function NetworkButton() {
   const hasLinks = useSession(({ simulation }) => simulation.trace.lanes.length > 1);
-  const isCut = useSession(({ simulation, cursor }) =>
+  const isCut = useWithPlayhead(({ simulation, cursor }) =>
     simulation.scenario.faults.some((fault) => cutsLinks(fault) && isInForce(fault, cursor)),
   );
   if (!hasLinks) return null;

@@ -234,7 +234,7 @@ function headingOf({ map, hasPlot }: View, told: ReactNode): ReactNode {
 }
 
 function Question() {
-  return useLinkQuestion(({ question }) => question !== undefined) && <LinkQuestion />;
+  return useLinkQuestion().question !== undefined && <LinkQuestion />;
 }
 
 function WayBack() {

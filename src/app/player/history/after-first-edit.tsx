@@ -16,7 +16,5 @@ export function RowsAfterEdit({ isCopy = false }: { readonly isCopy?: boolean })
 /** A link has no steps of Undo. The faults of a lesson are its author's. */
 export function useIsEdited(): boolean {
   const isLesson = useOpen(({ lesson }) => lesson !== undefined);
-  return useSession(
-    ({ past, simulation, dragBase }) => past.length > 0 || (!isLesson && originOf(dragBase ?? simulation).isEdited),
-  );
+  return useSession(({ past, simulation }) => past.length > 0 || (!isLesson && originOf(simulation).isEdited));
 }

@@ -6,7 +6,6 @@ import * as strings from '#strings/run-history.ts';
 import type { Size } from '../../../core/base/geometry.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import { showEarlier } from '../../../store/history.ts';
 import type { ToldRow } from '../../../tell/tell-history.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
@@ -53,7 +52,7 @@ function Rows({ className, sentences = 0, leastRows = 3, isCopy = false }: Histo
   const protocol = useSession((state) => state.simulation.protocol.id);
   // While the run is paused, the player's sentence is announced.
   const isSpoken = useSession((state) => state.playing) && !isCopy;
-  const isOutdated = useSession((state) => state.dragBase !== undefined);
+  const isOutdated = useSession((state) => state.isDragging);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const unfold = useScrolling(box, size, rows, from);
@@ -123,7 +122,7 @@ function useScrolling(
     // Its button may go away.
     (box.current?.querySelector<HTMLElement>('[data-at] button') ?? box.current)?.focus({ preventScroll: true });
     unfoldedAt.current = from;
-    showEarlier(session);
+    session.showEarlier();
   };
 }
 
@@ -170,8 +169,7 @@ const Row = memo(function Row({ at, kind, title, sentence, isTitleVague, times, 
   const hasStart = !isWhole && isTitleVague;
   const id = useId();
   const goThere = () => {
-    session.play(false);
-    session.seek(at);
+    session.pause(at);
   };
   return (
     <li data-at={at} data-kind={kind} data-latest={isLatest}>

@@ -1,8 +1,7 @@
 /** Goes to a result that is still hidden. */
 import { SkipForward } from 'lucide-react';
 import * as strings from '#strings/run-history.ts';
-import { showResult } from '../../document/session/hide-result.ts';
-import { goToEnd } from '../../document/session/playing.ts';
+import { session } from '../../document/session/session.ts';
 import { whenWhole } from '../../document/session/when-whole.ts';
 import styles from './history.module.css';
 
@@ -14,8 +13,8 @@ export function SkipButton() {
       className={styles.skip}
       onClick={({ currentTarget }) => {
         currentTarget.parentElement?.focus({ preventScroll: true });
-        showResult();
-        whenWhole(goToEnd);
+        session.showResult();
+        whenWhole(session.showEnd);
       }}
     >
       <SkipForward size={14} aria-hidden="true" />

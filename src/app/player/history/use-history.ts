@@ -1,10 +1,10 @@
 /** The rows of the history up to the playhead. */
 import { useMemo } from 'react';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import { partsUpTo } from '../../../store/history.ts';
+import { partsUpTo } from '../../../store/history-parts.ts';
 import { historyUpTo } from '../../../story/moments/history.ts';
 import type { ToldRow } from '../../../tell/tell-history.ts';
-import { useSession } from '../../document/session/session.ts';
+import { useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { isQuestioned, useVeil } from '../../document/session/veil.ts';
 
@@ -29,7 +29,7 @@ export function useHistory(process?: ProcessId): ShownHistory | undefined {
         .sort((a, b) => a - b),
     [parts],
   );
-  const latest: TrueTime = useSession(({ cursor }) => times?.findLast((at) => at <= cursor) ?? -1);
+  const latest: TrueTime = useWithPlayhead(({ cursor }) => times?.findLast((at) => at <= cursor) ?? -1);
   return useMemo(() => {
     const shown = isAsked ? [] : partsUpTo(parts ?? [], latest);
     const rows = shown.flatMap((part) => historyUpTo(part.rows, latest, process));

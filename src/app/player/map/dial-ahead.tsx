@@ -47,11 +47,9 @@ export function DialAhead({ option, min, max, step, textOf, touches }: DialAhead
   }, [others, id, fallback, min, max, step]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: as they were at the last touch
   const touchedWith = useMemo(() => others, [touches]);
-  const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
+  const isShort = useSession((state) => isShortRun(state.simulation));
   const samples = useDerived(isShort && touchedWith === others ? settings && samplesOf(settings) : undefined);
-  const isOutdated = useSession(
-    ({ dragBase, simulation }) => dragBase !== undefined && othersOf(simulation.scenario, option) !== others,
-  );
+  const isOutdated = useSession(({ draft }) => draft !== undefined && othersOf(draft.scenario, option) !== others);
   if (samples === undefined || isOutdated) return null;
   const spans = spansOf(samples, { from: min, to: max }, looksAlike);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;

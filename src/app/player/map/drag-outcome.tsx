@@ -7,9 +7,9 @@ export const OutcomeAhead = extra(async () => (await import('./outcome-ahead.tsx
 
 /** What is being dragged, if the outcome is to be shown for it. */
 export function useDragged(): 'fault' | 'setting' | undefined {
-  const dragged = useSession(({ dragBase, simulation, selection }) => {
-    if (dragBase === undefined) return undefined;
-    if (!sameGlobalFields(dragBase.scenario, simulation.scenario)) return 'setting';
+  const dragged = useSession(({ draft, simulation, selection }) => {
+    if (draft === undefined) return undefined;
+    if (!sameGlobalFields(draft.scenario, simulation.scenario)) return 'setting';
     return selection?.kind === 'fault' ? 'fault' : undefined;
   });
   return useSeesAhead() ? dragged : undefined;

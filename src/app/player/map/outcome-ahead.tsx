@@ -5,6 +5,7 @@ import * as strings from '#strings/inspector.ts';
 import { firstSentences, withoutStop } from '../../../core/base/words.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
+import { shownRun } from '../../../store/session/state.ts';
 import { withNames } from '../../../story/names.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useSession } from '../../document/session/session.ts';
@@ -19,10 +20,10 @@ const outcomeOf = answersTo('outcome', REST_MS);
 
 /** Until the answer for the present place is there, the last one stays, without its colour. */
 export function OutcomeAhead() {
-  const base = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
+  const base = useSession(({ simulation }) => simulation);
   const told = useOutcome(base);
   const first = useGrown<typeof told>((last) => told ?? last);
-  const current = useDerived(outcomeOf(useSession(({ simulation }) => sourceOf(simulation.scenario))));
+  const current = useDerived(outcomeOf(useSession((state) => sourceOf(shownRun(state).scenario))));
   const outcome = useGrown<typeof current>((last) => current ?? last) ?? first;
   if (outcome === undefined) return null;
   return (

@@ -9,7 +9,6 @@ import { withFault } from '../../../story/map/fault-map.ts';
 import type { MapFault } from '../../../story/map/map-figure.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { playOn } from '../../document/session/playing.ts';
 import { playhead, session, useSession } from '../../document/session/session.ts';
 import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { titleOf } from '../offers/fault-title.ts';
@@ -37,7 +36,7 @@ export function PlayerMap({ fault, children }: PlayerMapProps) {
   useLayoutEffect(() => useWatched.setState({ hidesMap: !hasMap }), [hasMap]);
   useEffect(() => {
     // The map does not tell the run, so its moments would pass unseen.
-    session.play(false);
+    session.stop();
     return stopWatching;
   }, []);
   // What was pressed goes away, and the keyboard must not lose its place.
@@ -80,11 +79,11 @@ function play(fault: Fault): void {
   session.edit((scenario) => withFault(scenario, fault), titleOf(simulation, fault), { isExact: true });
   useWatched.setState({ pressed: { opening, index: simulation.scenario.faults.length } });
   session.seek(fault.at);
-  playOn();
+  session.start();
 }
 
 function takeBack(): void {
-  session.play(false);
+  session.stop();
   session.undo();
 }
 

@@ -25,7 +25,7 @@ const FONT = { ...FONTS.strong, size: 12 };
 const samplesOf = answersTo('moves', STEADY_MS);
 
 export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
-  const [run] = useState(() => session.getState().dragBase ?? session.getState().simulation);
+  const [run] = useState(() => session.getState().simulation);
   const moves = useMemo(() => movesOf({ index, drag, scale }, run.scenario.duration), [index, drag, scale, run]);
   const samples = useDerived(isShortRun(run) ? samplesOf(moves) : undefined) ?? [];
   const spans = spansOf(samples, { from: 0, to: 0 }, looksAlike);

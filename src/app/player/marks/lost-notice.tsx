@@ -8,7 +8,7 @@ import { useSession } from '../../document/session/session.ts';
 import styles from './marks.module.css';
 
 export function LostNotice() {
-  const count = useSession(({ simulation, dragBase }) => lostMarks(dragBase ?? simulation).filter(isMissed).length);
+  const count = useSession(({ simulation }) => lostMarks(simulation).filter(isMissed).length);
   const isEditable = useCanMark();
   if (count === 0) return null;
   return (

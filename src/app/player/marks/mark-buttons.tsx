@@ -17,8 +17,7 @@ export function MarkButtons({ target }: { readonly target: PopoverTarget }) {
   if (!useCanMark() || on === undefined) return null;
   const at = typeof on === 'number' ? trace.at(on) : 0;
   const addNote = () => {
-    session.play(false);
-    session.seek(Math.max(session.getState().cursor, at));
+    session.pause(Math.max(session.getState().cursor, at));
     retargetPopover({ kind: 'moment', about: on });
   };
   const hide = () => {

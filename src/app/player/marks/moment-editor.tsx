@@ -18,7 +18,7 @@ import { Button } from '../../base/controls/button.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
-import { session, useSession } from '../../document/session/session.ts';
+import { session, useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { type MarkedMoment, setWords } from './mark-actions.ts';
 import { LostMarks, PinnedMarks } from './mark-lists.tsx';
@@ -32,7 +32,7 @@ export function MomentEditor({ about }: { readonly about: MarkTarget | undefined
   const run = useSession((state) => state.simulation);
   const [at] = useState(() => session.getState().cursor);
   const moment = useMemo(() => atOnce(shownMoment(run, at)), [run, at]);
-  const isLeft = useSession(({ cursor }) => cursor !== at);
+  const isLeft = useWithPlayhead(({ cursor }) => cursor !== at);
   useEffect(() => {
     if (isLeft) closePopover();
   }, [isLeft]);

@@ -32,7 +32,7 @@ export function Pen({ view }: { readonly view: string }) {
   const size = useSize(sheet) ?? { width: 1, height: 1 };
   const { handlers } = useDrag<Point[]>({
     grab: (event) => {
-      session.play(false);
+      session.pause();
       return [pointIn(sheet.current, event)];
     },
     onMove: (held, _, event) => {

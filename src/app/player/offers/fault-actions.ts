@@ -5,16 +5,17 @@ import type { Fault, ProcessId, TrueTime } from '../../../core/model/scenario.ts
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
 import { addFault, changeFault, removeFault, setModel } from '../../../store/edits.ts';
+import type { EditOptions } from '../../../store/session/editing.ts';
 import { fittedToModel } from '../../../story/excluded-fault.ts';
 import { editAt, now } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';
 import { titleOf } from './fault-title.ts';
 import { withFixedProcesses } from './fault-wordings.ts';
 
-export function add(wanted: Fault, settled = true): void {
+export function add(wanted: Fault, options?: EditOptions): void {
   const fault = fittedToModel(wanted, session.getState().simulation.scenario);
   const label = titleOf(session.getState().simulation, fault);
-  editAt(dueOf(fault) ?? 0, addFault(fault), label, settled);
+  editAt(dueOf(fault) ?? 0, addFault(fault), label, options);
 }
 
 /** Makes a process act by adding a `trigger` for one of its timers. */
@@ -24,10 +25,10 @@ export function prompt(process: ProcessId, timer: string, at: number = now()): v
 
 /** A fault that gets another time keeps the processes that it had, and no longer follows a role or an event. */
 export function moveFault(index: number, fault: Fault, settled: boolean): void {
-  const { simulation, dragBase = simulation } = session.getState();
-  const old = dragBase.scenario.faults[index];
+  const { simulation } = session.getState();
+  const old = simulation.scenario.faults[index];
   const isMoved = old !== undefined && old.at !== fault.at;
-  const next = isMoved ? withFixedProcesses(without(fault, 'afterEvent'), dragBase.scenario) : fault;
+  const next = isMoved ? withFixedProcesses(without(fault, 'afterEvent'), simulation.scenario) : fault;
   session.edit(changeFault(index, next), strings.move(titleOf(simulation, next)), { settled });
 }
 
@@ -38,8 +39,7 @@ export function moveGst(at: number, settled: boolean): void {
 export function dropFault(index: number): void {
   const fault = session.getState().simulation.scenario.faults[index];
   if (fault === undefined) return;
-  session.select(undefined);
-  session.edit(removeFault(index), strings.remove(titleOf(session.getState().simulation, fault)));
+  session.edit(removeFault(index), strings.remove(titleOf(session.getState().simulation, fault)), { deselects: true });
 }
 
 /** The fault keeps its length. A figure shows only the past, so the playhead follows a fault that moves beyond it. */

@@ -23,18 +23,17 @@ export function drawnRequest({ scenario }: Simulation, request: Request): Reques
 
 /** It gets a time in place of its condition. Put back where it was, it stays as it was written. */
 export function moveRequest(entry: number, at: TrueTime, settled: boolean): void {
-  const { simulation, dragBase = simulation } = session.getState();
-  const request = dragBase.scenario.workload[entry];
+  const { simulation } = session.getState();
+  const request = simulation.scenario.workload[entry];
   if (request === undefined) return;
-  const drawn = drawnRequest(dragBase, request);
+  const drawn = drawnRequest(simulation, request);
   const next = timesOf(drawn)[0] === at ? request : startingAt(drawn, at);
-  session.edit(changeRequest(entry, next), strings.move(requestLabel(dragBase, request)), { settled });
+  session.edit(changeRequest(entry, next), strings.move(requestLabel(simulation, request)), { settled });
 }
 
 export function dropRequest(entry: number): void {
   const { simulation } = session.getState();
   const request = simulation.scenario.workload[entry];
   if (request === undefined) return;
-  session.select(undefined);
-  session.edit(removeRequest(entry), strings.remove(requestLabel(simulation, request)));
+  session.edit(removeRequest(entry), strings.remove(requestLabel(simulation, request)), { deselects: true });
 }

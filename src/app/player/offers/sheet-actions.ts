@@ -24,13 +24,10 @@ export function draw(change: Redrawing, cuts?: readonly CutPath[]): void {
   const scenario = redraw(run, change, cuts);
   const excluded = excludedFault(scenario, run.protocol);
   if (excluded !== undefined) return session.tell(excluded.reason);
-  session.play(false);
-  // The edit renumbers events.
-  session.setState({ selection: undefined, comparing: undefined, hover: undefined });
-  session.edit(() => scenario, labelOf(run, change), { isExact: true });
+  session.pause();
+  // The edit renumbers events. The sentence tells what was drawn, and a notice would cover the last lane.
+  session.edit(() => scenario, labelOf(run, change), { isExact: true, deselects: true, says: stroke && false });
   if (stroke === undefined || isSameScenario(session.getState().simulation.scenario, run.scenario)) return;
-  // The sentence tells what was drawn. A notice would cover the last lane.
-  session.setState({ notice: undefined });
   session.seek((stroke.to ?? stroke.from).at);
   if (isHeldBack(run, change)) session.tell(strings.keepsOrder);
 }

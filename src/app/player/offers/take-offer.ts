@@ -3,6 +3,7 @@
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
+import type { EditOptions } from '../../../store/session/editing.ts';
 import { editAt, now } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
@@ -15,14 +16,9 @@ export function editPoint(at?: TrueTime): EditPoint {
   return { protocol, scenario, trace, world: worldAt(simulation, at ?? cursor), at: at ?? now() };
 }
 
-export function takeOffer({ obstacle, fault, edit, label }: Offer): void {
-  if (obstacle === undefined) editAt((fault && dueOf(fault)) ?? now(), edit, label);
+export function takeOffer({ obstacle, fault, edit, label }: Offer, options?: EditOptions): void {
+  if (obstacle === undefined) editAt((fault && dueOf(fault)) ?? now(), edit, label, options);
   else session.tell(obstacle);
-}
-
-/** Follows an action on a process, so that a later request does not go to a crashed server by surprise. */
-export function deselectProcess(): void {
-  if (session.getState().selection?.kind === 'process') session.select(undefined);
 }
 
 export function actOn(process: ProcessId, kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {

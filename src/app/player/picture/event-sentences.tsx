@@ -9,7 +9,7 @@ import { FONTS, textWidth } from '../../../draw/text.ts';
 import { whenMoved } from '../../../store/event-steps.ts';
 import { eventSentence } from '../../../views/inspector/event-sentence.ts';
 import { verdictOn } from '../../../views/inspector/verdict.ts';
-import { session, useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useShownTrace } from '../../document/session/veil.ts';
 import styles from './sentence.module.css';
@@ -30,7 +30,7 @@ export function Verdict({ event, other, children }: ComparedProps) {
   const run = useSimulation();
   const trace = useShownTrace();
   const clocks = useUi((state) => state.clocks);
-  const isAtStart = useSession(({ cursor }) => cursor === 0);
+  const isAtStart = useWithPlayhead(({ cursor }) => cursor === 0);
   useEffect(() => {
     const end = () => {
       const { selection, cursor } = session.getState();

@@ -4,11 +4,16 @@ import { useMemo } from 'react';
 import * as strings from '#strings/what-if.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { playheadOf } from '../../../store/playhead.ts';
 import { mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { Button } from '../../base/controls/button.tsx';
-import { session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
+import {
+  playheadUpTo,
+  session,
+  useCursor,
+  useLiveSimulation,
+  useWithPlayhead,
+} from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { RunPair } from './run-pair.tsx';
@@ -23,8 +28,8 @@ export function OldAndNew({ before }: { readonly before: Simulation }) {
   const veil = useVeil();
   // Moves by hand change only the new run.
   const isVeiled = veil !== undefined && veil !== 'move';
-  const isDragged = useSession((state) => state.dragBase !== undefined);
-  const playhead = useMemo(() => playheadOf(session, () => before.scenario.duration), [before]);
+  const isDragged = useWithPlayhead((state) => state.isDragging);
+  const playhead = useMemo(() => playheadUpTo(() => before.scenario.duration), [before]);
   const view = { cursor, playhead, segments, clocks, onSeek: session.seek, onWindow: session.setWindow };
   return (
     <RunPair

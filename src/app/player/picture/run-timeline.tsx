@@ -104,7 +104,7 @@ function useFolding(run: Simulation): Folding | undefined {
   const isPicking = veil === 'pick' && !run.protocol.logicalClock;
   const isFolded = useSession(({ isTrueTime }) => !isTrueTime) && !isPicking;
   const chapter = useSession((state) => chapterOf(run, state.chapter));
-  const isHeld = useSession(({ dragBase }) => dragBase !== undefined);
+  const isHeld = useSession(({ isDragging }) => isDragging);
   const glides = !usePrefersReducedMotion();
   return useMemo(
     () => (isFolded ? { run, chapter, isHeld, glides } : undefined),
@@ -118,12 +118,12 @@ function resetZoom(): void {
 
 /** Events move while the run plays, so a press on one pauses it. */
 function select(selection: Selection): void {
-  if (selection?.kind === 'event') session.play(false);
+  if (selection?.kind === 'event') session.pause();
   session.select(selection);
 }
 
 function reportAxis(axis: FoldedAxis | undefined): void {
-  session.setState({ axis });
+  session.setAxis(axis);
 }
 
 function chooseClocks(clocks: ClockKind | 'none'): void {

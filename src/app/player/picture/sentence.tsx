@@ -8,12 +8,12 @@ import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { sentenceAt } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { awaitsUser } from '../../../store/live.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp } from '../../../store/session/state.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { useIsClosing } from '../../document/open/closing.ts';
 import { editSentence, useCanMark } from '../../document/open/marking.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
-import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useCursor, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import styles from './sentence.module.css';
@@ -26,14 +26,14 @@ const DATE_SIZE = 0.7;
 export function Sentence({ figure }: { readonly figure: string | undefined }) {
   const simulation = useSimulation();
   const cursor = useCursor();
-  const isMoving = useSession((state) => state.playing || isCatchingUp(state));
+  const isMoving = useWithPlayhead((state) => state.playing || isCatchingUp(state));
   const { moment, isStale, isComing } = useMoment();
   // Before the first moment comes the protocol's summary, which could answer a lesson's next question.
   const isSilent = (useVeil() === 'later step' && moment === undefined) || isComing;
   const { parts: told, ...dated } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
   const isPresented = useUi((state) => state.isStepwise);
   const isClosing = useIsClosing();
-  const isAtRest = useSession(awaitsUser) && !isPresented && !isClosing;
+  const isAtRest = useWithPlayhead(awaitsUser) && !isPresented && !isClosing;
   const { date, age } = isAtRest ? { date: strings.awaitsUser, age: 'past' } : dated;
   const parts = isSilent ? [] : told.map((part) => ({ ...part, text: withUnbrokenVectors(part.text) }));
   const width =

@@ -10,7 +10,7 @@ import { stopWatching } from './watching.ts';
 
 export function showDiagram(): void {
   stopWatching();
-  session.play(false);
+  session.stop();
   useUi.setState({ figure: DIAGRAM_FIGURE, pane: 'stage' });
 }
 

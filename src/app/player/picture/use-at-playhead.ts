@@ -22,7 +22,7 @@ export function useAtPlayhead() {
     world: worldAt(simulation, cursor),
     upcoming: playing ? upcoming(simulation, cursor, rateOf({ ...session.getState(), simulation, cursor })) : undefined,
     selection: useSession((state) => state.selection),
-    isDragged: useSession((state) => state.dragBase !== undefined),
+    isDragged: useSession((state) => state.isDragging),
     isEditing: useSession((state) => !state.playing && state.lastEdit !== undefined) || pressedFault !== undefined,
     pointedTo: useUi((state) => state.pointedTo),
     reducedMotion: usePrefersReducedMotion(),

@@ -6,10 +6,10 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import type { FlawPlace } from '../../../story/flaw-place.ts';
 import { findFlawPlace } from '../../../story/flaw-place.ts';
-import { session, useSession } from '../../document/session/session.ts';
+import { session, useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { currentVeil, forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 
 /** An edited run has another place, which is not shown. */
@@ -22,8 +22,7 @@ export async function showFlawPlace(run: Simulation): Promise<void> {
   if (simulation !== run) return;
   if (place === undefined || (currentVeil() && place.at > cursor)) return session.tell(noDifferenceFound);
   useShown.setState({ scenario: run.scenario, place });
-  session.play(false);
-  session.seek(place.at);
+  session.pause(place.at);
 }
 
 /** The first difference is often at a healthy process, and its sign would be read as blame. So it waits for Show where. */
@@ -42,9 +41,9 @@ export function useRunToSearch(): Simulation | undefined {
 /** A presentation has the place once the playhead gets there. */
 function useUnveiled(place: FlawPlace | undefined): FlawPlace | undefined {
   const veil = useVeil();
-  return useSession(({ cursor }) => (veil && place && place.at > cursor ? undefined : place));
+  return useWithPlayhead(({ cursor }) => (veil && place && place.at > cursor ? undefined : place));
 }
 
-function isDue({ simulation: { status, scenario }, dragBase }: Session): boolean {
-  return !isUnchanged(scenario) && status !== 'running' && !dragBase;
+function isDue({ simulation: { status, scenario }, isDragging }: Session): boolean {
+  return !isUnchanged(scenario) && status !== 'running' && !isDragging;
 }

@@ -8,14 +8,14 @@ import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import { goesOn, isPastEnd } from '../../../store/live.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp, shownRun } from '../../../store/session/state.ts';
 import { isAfterMoments } from '../../../store/tempo.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
 import { isQuiet, newsAt, statusAt } from '../../../story/moments/status.ts';
 import type { Outcome } from '../../../story/outcome/outcome.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
-import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useCursor, useSession, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 
 /**
@@ -25,12 +25,12 @@ import { useOutcome } from '../../document/session/told.ts';
 export function useLiveMoment(): Moment | undefined {
   const cursor = useCursor();
   const run = useSimulation();
-  const chapter = useSession((state) =>
-    isSameScenario(state.simulation.scenario, run.scenario) ? currentChapter(state) : undefined,
+  const chapter = useWithPlayhead((state) =>
+    isSameScenario(shownRun(state).scenario, run.scenario) ? currentChapter(state) : undefined,
   );
   const last = chapter?.moments.findLast(({ at }) => at <= cursor);
   const playing = useSession((state) => state.playing);
-  const isNumbered = useSession((state) => state.playing && (state.isResting || !isAfterMoments(state)));
+  const isNumbered = useWithPlayhead((state) => state.playing && (state.isResting || !isAfterMoments(state)));
   const held = useSession((state) => (state.playing ? state.heldSentence : undefined));
   const isLive = useSession((state) => goesOn(state) && state.steppedTo === undefined);
   return useMemo(() => {
@@ -58,8 +58,8 @@ export function useMoment(): ShownMoment {
   const simulation = useSimulation();
   const cursor = useCursor();
   const live = useLiveMoment();
-  const isNumbered = useSession((state) => state.playing && currentChapter(state) !== undefined);
-  const isDragged = useSession((state) => state.dragBase !== undefined);
+  const isNumbered = useWithPlayhead((state) => state.playing && currentChapter(state) !== undefined);
+  const isDragged = useSession((state) => state.isDragging);
   const isWaiting = isCatchingUp({ simulation, cursor }) && !isDragged;
   const status = live?.isStatus ? live : undefined;
   // Nothing is told before time 0.

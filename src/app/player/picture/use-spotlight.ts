@@ -13,7 +13,7 @@ import { useLiveMoment, useShownMoment } from './use-moment.ts';
 
 /** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */
 export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {
-  const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
+  const isDragged = useSession(({ isDragging, selection }) => isDragging && selection?.kind === 'fault');
   const live = useLiveMoment();
   // Nothing is told before time 0.
   const found = useShownMoment(simulation, isDragged || live?.isStatus ? -1 : (live?.at ?? cursor));

@@ -28,15 +28,15 @@ export function quietRequests({
 
 export function useTrackRequests(run: Simulation): TrackRequests | undefined {
   const isRecorded = useSession(({ recording }) => recording !== undefined);
-  const dragBase = useSession((state) => state.dragBase);
+  const beforeDrag = useSession(({ isDragging, simulation }) => (isDragging ? simulation : undefined));
   const isVeiled = hidesEvents(useVeil());
   const cursor = useCursor(isVeiled);
   // A drag lifts the veil, but knows its request by its place on the track.
-  const until = useGrown<number | undefined>((before) => (dragBase ? before : isVeiled ? cursor : undefined));
+  const until = useGrown<number | undefined>((before) => (beforeDrag ? before : isVeiled ? cursor : undefined));
   return useMemo(() => {
     if (isRecorded) return undefined;
     // The same requests stay on the track throughout a drag.
-    const base = dragBase ?? run;
+    const base = beforeDrag ?? run;
     const origin = originOf(base);
     const showsAll = origin.original === undefined || quietRequests(origin).length > 0;
     const unsent = until === undefined ? unsentRequests(base) : [];
@@ -49,5 +49,5 @@ export function useTrackRequests(run: Simulation): TrackRequests | undefined {
       return { entry, isUnsent, request: drawnRequest(run, request), label: requestLabel(run, request) };
     });
     return shown.length === 0 ? undefined : { shown, onMove: moveRequest, onRemove: dropRequest };
-  }, [run, dragBase, isRecorded, until]);
+  }, [run, beforeDrag, isRecorded, until]);
 }

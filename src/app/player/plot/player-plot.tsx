@@ -26,7 +26,7 @@ export function PlayerPlot({ hasChoices }: { readonly hasChoices: boolean }) {
   const run = useWholeRun();
   const shown = usePlot(run);
   // The plot does not tell the run, so its moments would pass unseen.
-  useEffect(() => session.play(false), []);
+  useEffect(() => session.stop(), []);
   if (run === undefined) return <p className={controls.nothing}>{strings.waitsForRun}</p>;
   const plot = shown?.plot.ok ? shown.plot.value : undefined;
   const button = <RunsButton run={run} shown={shown} onMore={editPlot} />;

@@ -19,7 +19,6 @@ import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { writeAddress } from '../../document/open/current-run.ts';
 import { getOpen } from '../../document/open/open.ts';
-import { playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useOpenedDot } from '../picture/opened-dot.ts';
@@ -60,7 +59,7 @@ export function openDot(variant: Variant, dot: Dot, metrics: readonly Metric[]):
   const show = () => {
     if (session.getState().past.at(-1)?.lineage === lineage) session.undo();
     else session.replace(plotted.scenario, plotted.protocol, strings.plot, { lineage });
-    session.setState({ notice: undefined });
+    session.tell(undefined);
     showPlot();
   };
   useOpenedDot.setState({
@@ -71,7 +70,7 @@ export function openDot(variant: Variant, dot: Dot, metrics: readonly Metric[]):
     words: `${metrics.map(({ name }) => name).join('; ')}. ${tellDot(dot, metrics)}`,
   });
   useUi.setState({ figure: originOf(variant).gallery?.view });
-  playOn();
+  session.start();
 }
 
 function showPlot(): void {

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';
 import { exampleOperations, requestOffer } from '../offers/request-offers.ts';
-import { deselectProcess, editPoint, takeOffer } from '../offers/take-offer.ts';
+import { editPoint, takeOffer } from '../offers/take-offer.ts';
 
 export function ClientRequest({ client }: { readonly client: ProcessId }) {
   const [text, setText] = useState(() => {
@@ -16,8 +16,7 @@ export function ClientRequest({ client }: { readonly client: ProcessId }) {
   const send = () => {
     const offer = requestOffer(editPoint(), client, text.trim());
     if (offer.obstacle !== undefined) return setError(offer.obstacle);
-    takeOffer(offer);
-    deselectProcess();
+    takeOffer(offer, { deselects: 'process' });
     closePopover();
   };
   return (

@@ -7,19 +7,20 @@ import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { titleOf } from '../offers/fault-title.ts';
-import { deselectProcess } from '../offers/take-offer.ts';
 import { DriftRow, SkewRow } from './clock-rows.tsx';
 
 export function ClockAmount({ index, fault }: { readonly index: number; readonly fault: Fault }) {
-  const before = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
+  const before = useSession(({ simulation }) => simulation);
   const old = before.scenario.faults[index];
   const isBounded = fault.at >= boundedFrom(before.scenario.model);
   const maxJumpMs = before.scenario.network.delay[1] / 1000;
   const change = (amount: { readonly by: number } | { readonly ppm: number }, settled: boolean) => {
     const { line, condition } = writtenOf(fault);
     const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
-    session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), { settled });
-    deselectProcess();
+    session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), {
+      settled,
+      deselects: 'process',
+    });
   };
   if (fault.kind === 'drift')
     return (

@@ -12,7 +12,6 @@ import { session, useSession } from '../../document/session/session.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { jumpOffers } from '../offers/clock-offers.ts';
 import { add } from '../offers/fault-actions.ts';
-import { deselectProcess } from '../offers/take-offer.ts';
 import { ClockAmount } from './clock-amount.tsx';
 import { ClockHint } from './clock-hint.tsx';
 import { DriftRow, SkewRow } from './clock-rows.tsx';
@@ -75,8 +74,7 @@ function Skew({
     setDragged(settled ? undefined : ms);
     setEditedSkew(settled ? ms : settledSkew);
     const by = Math.round((ms - settledSkew) * 1000);
-    add({ kind: 'skew', process, by, at: now() }, settled);
-    deselectProcess();
+    add({ kind: 'skew', process, by, at: now() }, { settled, deselects: 'process' });
   };
   return <SkewRow {...{ process, skew, settledSkew, bounds }} onChange={skewBy} />;
 }
@@ -86,8 +84,7 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
   const ppm = editedDrift ?? drift;
   const driftAt = (value: number, settled: boolean) => {
     setEditedDrift(value);
-    add({ kind: 'drift', process, ppm: value, at: now() }, settled);
-    deselectProcess();
+    add({ kind: 'drift', process, ppm: value, at: now() }, { settled, deselects: 'process' });
   };
   return <DriftRow {...{ process, ppm, isBounded }} onChange={driftAt} />;
 }

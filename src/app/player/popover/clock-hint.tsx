@@ -14,7 +14,6 @@ import { useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { answersTo } from '../background/answers-to.ts';
 import { changeTitle } from '../offers/clock-offers.ts';
-import { deselectProcess } from '../offers/take-offer.ts';
 import styles from './target-popover.module.css';
 
 const USES = {
@@ -28,13 +27,14 @@ const adviceFor = answersTo('clock', 0);
 
 export function ClockHint({ process }: { readonly process: ProcessId }) {
   const run = useSimulation();
-  const scenario = useSession(({ dragBase, simulation }) => sourceOf((dragBase ?? simulation).scenario));
+  const scenario = useSession(({ simulation }) => sourceOf(simulation.scenario));
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edited run needs a new answer
   const advice = useDerived(useMemo(() => adviceFor({ process, at: now() }), [process, scenario]));
   const { use, best } = advice ?? {};
   const apply = (change: ClockChange) => {
-    editAt(change.fault.at, (before) => withClockChange(before, change), changeTitle(run, change));
-    deselectProcess();
+    editAt(change.fault.at, (before) => withClockChange(before, change), changeTitle(run, change), {
+      deselects: 'process',
+    });
     closePopover();
   };
   return (

@@ -91,7 +91,7 @@ export function FaultPanel({ index }: { readonly index: number }) {
 
 /** Each leaves this run as it is. */
 function Wordings({ index, fault }: { readonly index: number; readonly fault: Fault }) {
-  const run = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
+  const run = useSession(({ simulation }) => simulation);
   const follows = useMemo(() => followingWordings(run, index), [run, index]);
   const choices = [
     ...follows.map((one) => ({ title: one.title, make: () => following(run, index, one.following) })),

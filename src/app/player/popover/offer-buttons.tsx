@@ -10,7 +10,7 @@ import { taskIn, useOpen } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
-import { deselectProcess, editPoint, takeOffer } from '../offers/take-offer.ts';
+import { editPoint, takeOffer } from '../offers/take-offer.ts';
 
 export interface OfferButton extends Offer {
   readonly press: () => void;
@@ -37,9 +37,8 @@ export function useOffers(
       const alike = offersAt(editPoint(at)).filter(({ title }) => title === shown.title);
       const offer = alike.find(({ label }) => label === shown.label) ?? alike[0];
       if (offer === undefined) return session.tell(strings.noLongerPossible);
-      takeOffer(offer);
+      takeOffer(offer, shown.keepsMenu ? {} : { deselects: 'process' });
       if (shown.keepsMenu) return;
-      deselectProcess();
       afterPress(offer);
     },
   }));

@@ -10,7 +10,7 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { pointIn } from '../../../views/ui/on-screen.ts';
 import { useDrag } from '../../../views/ui/use-drag.ts';
-import { playhead, session, useSession } from '../../document/session/session.ts';
+import { playhead, session, useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
@@ -45,8 +45,8 @@ const TITLE_GAP = 12;
 
 export function MomentRail({ Layers, moments, scale, span }: MomentRailProps) {
   const named = useNames();
-  const current = useSession(({ cursor }) => moments.findLastIndex(({ at }) => at <= cursor));
-  const isDragging = useSession((state) => state.dragBase !== undefined);
+  const current = useWithPlayhead(({ cursor }) => moments.findLastIndex(({ at }) => at <= cursor));
+  const isDragging = useSession((state) => state.isDragging);
   const veil = useVeil();
   // A title could answer an open question, or a later one about a process that is hidden until then.
   const hidesTitles = useUi(
@@ -146,6 +146,5 @@ function useScrubbing(scale: TimeScale, { from, to }: TimeSpan) {
 }
 
 function stopAt(at: TrueTime): void {
-  session.play(false);
-  session.seek(at);
+  session.pause(at);
 }

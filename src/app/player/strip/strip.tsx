@@ -6,7 +6,7 @@ import * as strings from '#strings/workbench.ts';
 import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import { plannedRun } from '../../../store/live.ts';
-import { isStopped } from '../../../store/session.ts';
+import { isStopped } from '../../../store/session/state.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -15,8 +15,15 @@ import { IconButton } from '../../base/controls/button.tsx';
 import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
 import { PlayButton } from '../../base/controls/play-button.tsx';
 import { TimeText } from '../../base/controls/time-text.tsx';
-import { goToMoment, playWithin, startAgain } from '../../document/session/playing.ts';
-import { playhead, session, useIsHeld, useSession, useSimulation } from '../../document/session/session.ts';
+import { goToMoment, togglePlaying } from '../../document/session/playing.ts';
+import {
+  playhead,
+  session,
+  useIsHeld,
+  useSession,
+  useSimulation,
+  useWithPlayhead,
+} from '../../document/session/session.ts';
 import { holdsTime } from '../../document/session/shown-player.ts';
 import { closePopover, useUi } from '../../document/session/ui.ts';
 import { MomentRail, type RailLayersProps } from './moment-rail.tsx';
@@ -53,7 +60,7 @@ export function Strip(props: PlacedStripProps) {
   const isWaiting = useUi(holdsTime);
   const playing = useSession((state) => state.playing) && !isWaiting;
   // Set once the run and its moments are known.
-  const events = useSession((state) =>
+  const events = useWithPlayhead((state) =>
     plannedRun(state).status !== 'running' && currentChapter(state) !== undefined
       ? plannedRun(state).trace.length
       : undefined,
@@ -77,7 +84,7 @@ export function Strip(props: PlacedStripProps) {
             playing={playing}
             onPlay={(plays) => {
               if (isWaiting) closePopover();
-              playWithin(plays, span);
+              if (plays !== session.getState().playing) togglePlaying(span);
             }}
           />
           {onStep && <Steps onStep={onStep} />}
@@ -90,7 +97,7 @@ export function Strip(props: PlacedStripProps) {
               name={strings.startAgain}
               isTitled
               className={styles.again}
-              onClick={() => startAgain(span)}
+              onClick={() => (span ? session.seek(span.from) : session.playFrom(0))}
             />
           )}
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
@@ -127,9 +134,7 @@ function Axis({ span, faults, Layers }: Pick<PlacedStripProps, 'span' | 'faults'
   const duration = useSession((state) => state.simulation.scenario.duration);
   const plannedEnd = useSession((state) => plannedRun(state).scenario.duration);
   // Until the moments are known, the axis has those that every run has: its ends, and its faults.
-  const faultLines = useSession(({ chapter, simulation, dragBase = simulation }) =>
-    chapter ? undefined : dragBase.scenario.faults,
-  );
+  const faultLines = useSession(({ chapter, simulation }) => (chapter ? undefined : simulation.scenario.faults));
   const { from, to } = span ?? { from: 0, to: duration };
   const moments = useMemo(() => chapter?.moments.filter(({ at }) => at >= from && at <= to) ?? [], [chapter, from, to]);
   const scale = useMemo(() => {
@@ -147,11 +152,11 @@ function Axis({ span, faults, Layers }: Pick<PlacedStripProps, 'span' | 'faults'
 function Progress() {
   const simulation = useSimulation();
   const old = useSession((state) => state.reference?.simulation);
-  const isDragging = useSession((state) => state.dragBase !== undefined);
+  const isDragging = useSession((state) => state.isDragging);
   return (
     <ComputeProgress
       runs={isDragging ? [] : [simulation, old ?? simulation]}
-      isStopped={useSession(isStopped)}
+      isStopped={useWithPlayhead(isStopped)}
       onStop={session.stopComputing}
       onContinue={session.resumeComputing}
     />

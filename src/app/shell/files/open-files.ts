@@ -172,7 +172,7 @@ async function openOne({ file, kind, head }: KnownFile, expected: ExpectedFile):
 async function openRuns(runs: readonly Run<File>[]): Promise<void> {
   (await import('../../pages/check-history/history-run.ts')).checkRuns(runs);
   openDialog(undefined);
-  session.play(false);
+  session.stop();
   if (currentPage().kind !== 'history') location.assign('#/history');
 }
 

@@ -8,7 +8,7 @@ import { currentId } from '../../../core/scenario/old-names.ts';
 import { repairPath } from '../../../core/scenario/repair/repair-link.ts';
 import { manualPlace } from '../../../prose/manual-address.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp } from '../../../store/session/state.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';
@@ -159,7 +159,7 @@ async function compareRoute(hash: string): Promise<Route> {
   const open = await (await import('../../tools/compare/compare.ts')).readCompared(hash);
   return () => {
     const problems = open();
-    session.play(false);
+    session.stop();
     return problems.length > 0 ? brokenPage(hash, problems) : { kind: 'compare' };
   };
 }

@@ -21,17 +21,16 @@ export function takeOverOrLetRun(): void {
 }
 
 function takeOver(): void {
-  session.play(false);
+  session.pause();
   const { simulation, cursor } = session.getState();
   const { scenario } = simulation;
   // Only the moves in a puzzle's first hold count, so the player returns there.
   const game = taskOf(scenario)?.puzzle === undefined ? undefined : holdAt(scenario, 0);
   const at = game === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, game).at(-1)?.at ?? 0);
   if (game === undefined) {
-    session.edit((now) => withHold(now, at), strings.takeOver);
-    if (isSameScenario(session.getState().simulation.scenario, scenario)) return;
     // The change is in view, and a notice would cover the cards.
-    session.setState({ notice: undefined });
+    session.edit((now) => withHold(now, at), strings.takeOver, { says: false });
+    if (isSameScenario(session.getState().simulation.scenario, scenario)) return;
   }
   openTab('hand');
   showView('scene');
@@ -47,7 +46,7 @@ function letItRun(): void {
   const last = lastMoveAt(scenario, cursor);
   if (hold.until !== last + STEP) session.edit((now) => withRoomForMove(now, last, last), strings.letItRun);
   session.seek(last + STEP);
-  session.play(true);
+  session.play();
 }
 
 export function makeMove(move: Move, label: string): void {
@@ -59,10 +58,9 @@ export function makeMove(move: Move, label: string): void {
 /** The move is in view, so only a refusal needs a notice. */
 export function playTo(edit: Edit, at: TrueTime, label: string): void {
   const before = session.getState().simulation.scenario;
-  session.play(false);
-  session.edit(edit, label);
+  session.pause();
+  session.edit(edit, label, { says: false, deselects: true });
   if (isSameScenario(session.getState().simulation.scenario, before)) return;
-  session.setState({ notice: undefined, selection: undefined });
   goTo(at);
 }
 
@@ -71,8 +69,7 @@ const MOVES_IN_VIEW = 12;
 
 /** Puts the playhead on a move, with all moves in view. */
 export function goTo(at: TrueTime): void {
-  session.play(false);
-  session.seek(at);
+  session.pause(at);
   const { scenario } = session.getState().simulation;
   // The next move must see what this one has set off.
   if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.met && dueOf(line) === at + 1))

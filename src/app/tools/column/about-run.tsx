@@ -17,7 +17,7 @@ export function AboutRun() {
   const named = useNames();
   const protocol = useSession((state) => state.simulation.protocol);
   const idea = useSession((state) => ideaOf(state.simulation));
-  const isEdited = useSession(({ simulation, dragBase }) => originOf(dragBase ?? simulation).isEdited);
+  const isEdited = useSession(({ simulation }) => originOf(simulation).isEdited);
   const subject = `protocol:${protocol.id}` as const;
   // A premise tells how the run goes on, and an edit may make it false.
   const showsPremise = useVeil() === undefined && !!run?.look && (!isEdited || run.path.startsWith(BLANK_SHEET));

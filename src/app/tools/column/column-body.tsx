@@ -6,7 +6,7 @@ import { howToPress } from '#strings/controls.ts';
 import { allSettings, settings } from '#strings/topic-controls.ts';
 import * as strings from '#strings/workbench.ts';
 import { rootOf } from '../../../store/lineage.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { originOf } from '../../../story/origin.ts';
 import { useOpen, usePage } from '../../document/open/open.ts';

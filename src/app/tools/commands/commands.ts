@@ -7,7 +7,7 @@ import { canMark, editSentence } from '../../document/open/marking.ts';
 import { currentPage, getOpen, showsRun } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
-import { goToEnd, goToMoment } from '../../document/session/playing.ts';
+import { goToMoment, togglePlaying } from '../../document/session/playing.ts';
 import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
 import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
@@ -27,7 +27,7 @@ export interface Command {
 const STEP = 100_000;
 
 export const commands: readonly Command[] = [
-  { id: 'play', group: 'playback', keys: [' ', 'k'], run: () => session.play(!session.getState().playing) },
+  { id: 'play', group: 'playback', keys: [' ', 'k'], run: () => togglePlaying() },
   { id: 'next', group: 'playback', keys: ['ArrowRight', '.'], run: () => stepEvent(session, 1) },
   { id: 'previous', group: 'playback', keys: ['ArrowLeft', ','], run: () => stepEvent(session, -1) },
   { id: 'next-moment', group: 'playback', keys: ['PageDown'], run: () => goToMoment(1) },
@@ -35,7 +35,7 @@ export const commands: readonly Command[] = [
   { id: 'later', group: 'playback', keys: ['Shift+ArrowRight'], run: () => stepBy(session, STEP) },
   { id: 'earlier', group: 'playback', keys: ['Shift+ArrowLeft'], run: () => stepBy(session, -STEP) },
   { id: 'start', group: 'playback', keys: ['Home'], run: () => session.seek(0) },
-  { id: 'end', group: 'playback', keys: ['End'], run: goToEnd },
+  { id: 'end', group: 'playback', keys: ['End'], run: session.showEnd },
   { id: 'faster', group: 'playback', keys: ['+'], run: () => session.setSpeed(session.getState().speed * 2) },
   { id: 'slower', group: 'playback', keys: ['-'], run: () => session.setSpeed(session.getState().speed / 2) },
   { id: 'cause', group: 'playback', keys: ['['], run: () => stepCausal(session, -1) },
@@ -93,7 +93,7 @@ function presentWork(): void {
 }
 
 export function takeOverOrLetRun(): void {
-  session.play(false);
+  session.pause();
   void import('../by-hand/take-over.ts').then((hand) => hand.takeOverOrLetRun());
 }
 
@@ -109,7 +109,7 @@ export function ask(kind?: QuestionKind): void {
 }
 
 export function compare(): void {
-  session.play(false);
+  session.pause();
   session.fork();
   showView('timeline');
 }

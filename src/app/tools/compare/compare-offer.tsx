@@ -8,7 +8,7 @@ import styles from './run-choice.module.css';
 import { RunChoice } from './run-choice.tsx';
 
 export function CompareOffer() {
-  const run = useSession((state) => state.dragBase ?? state.simulation);
+  const run = useSession((state) => state.simulation);
   return (
     <section className={styles.offer} aria-label={strings.compare}>
       <strong role="status">{strings.changeOrChoose}</strong>

@@ -178,8 +178,7 @@ export function showGrade({ failures: [failure], orders }: Grade, own: Scenario)
     lineage: losesWork ? newLineage() : lineage,
     isReplaced: true,
   });
-  session.play(false);
-  session.seek(failure.at ?? scenario.duration);
+  session.stop(failure.at ?? scenario.duration);
   // The moves of an order add a tab, which must not replace the task and its verdict.
   if (shown.isOrder) useUi.setState({ tab: 'code' });
 }

@@ -11,7 +11,7 @@ export function findUnlucky({ damage }: Risk): void {
   const { scenario, protocol } = session.getState().simulation;
   const usual = questionOf('failure', scenario, protocol);
   const question = { ...usual, settings: { ...usual.settings, claim: damage ?? usual.settings.claim } };
-  session.play(false);
+  session.stop();
   draftForOpenRun(scenario);
   setDraft(question);
   openQuestion('failure');

@@ -9,7 +9,7 @@ import { useQuestions } from './question.ts';
 /** Opens a run of the answer as a new run, so that the user's own stays saved. The question and its answer stay. */
 export function openFound(run: Simulation, at: TrueTime): void {
   revealPicture();
-  session.play(false);
+  session.stop();
   if (isWrittenAlike(session.getState().simulation.scenario, run.scenario)) session.seek(at);
   else {
     useQuestions.setState(({ runs }) => ({ runs: [...runs, run.scenario] }));

@@ -7,7 +7,7 @@ import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
 import { seekKeyMoment } from '../../../store/stepping.ts';
 import { getOpen } from '../../document/open/open.ts';
-import { hideResult, playToDecision, showDecision, showResult } from '../../document/session/hide-result.ts';
+import { playToDecision, showDecision } from '../../document/session/hide-result.ts';
 import { allowsMotion } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -30,15 +30,16 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string, dec
   session.edit((scenario) => scenarioAfter(scenario, pressed, tries), label, step);
   const now = session.getState().simulation;
   if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
-  session.play(false);
+  session.stop();
   if (useUi.getState().isStepwise) session.seek(0);
-  if (!getOpen().isPresenting) hideResult(decidedAt);
+  if (!getOpen().isPresenting) session.hideResult(decidedAt);
   // On a phone the tries are below the picture.
   revealPicture();
   // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
   const { cursor } = session.getState();
   const search = new AbortController();
-  const stop = session.subscribe((state) => {
+  const stop = session.subscribeWithPlayhead(() => {
+    const state = session.getState();
     if (!isSameScenario(state.simulation.scenario, now.scenario) || state.playing || state.cursor !== cursor)
       search.abort();
   });
@@ -48,7 +49,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string, dec
 }
 
 function playFrom(difference: TrueTime | undefined, decidedAt: TrueTime | undefined): void {
-  if (difference === undefined) return showResult();
+  if (difference === undefined) return session.showResult();
   if (useUi.getState().isStepwise) return session.seek(difference - 1);
   if (!allowsMotion()) {
     session.seek(difference);
@@ -56,14 +57,14 @@ function playFrom(difference: TrueTime | undefined, decidedAt: TrueTime | undefi
   }
   const { from, to } = session.getState().window;
   session.seek(difference - (to - from) * LEAD);
-  if (decidedAt === undefined) session.play(true);
+  if (decidedAt === undefined) session.play();
   else playToDecision(decidedAt);
 }
 
 export function skipToResult(decidedAt?: TrueTime): void {
   if (decidedAt !== undefined) return showDecision(decidedAt);
-  session.play(false);
-  showResult();
+  session.stop();
+  session.showResult();
   void schedule(seekResult(), { priority: 'high' });
 }
 

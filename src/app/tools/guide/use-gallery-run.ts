@@ -11,9 +11,7 @@ export function useGalleryRun(): GalleryRun | undefined {
   const opened = useOpen(
     ({ page, pageRun }) => pageRun?.gallery ?? (page.kind === 'workbench' ? page.gallery?.run : undefined),
   );
-  return useSession(({ simulation, dragBase }) =>
-    opened && simulation.protocol.gallery.includes(opened)
-      ? (originOf(dragBase ?? simulation).gallery ?? opened)
-      : undefined,
+  return useSession(({ simulation }) =>
+    opened && simulation.protocol.gallery.includes(opened) ? (originOf(simulation).gallery ?? opened) : undefined,
   );
 }

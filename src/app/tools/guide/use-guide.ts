@@ -9,8 +9,8 @@ export function useTries(): readonly Try[] {
   const run = useGalleryRun();
   const own = useMemo(() => run && galleryTries(run, loaded), [run]);
   const scenario = useScenario();
-  const start = useSession(({ dragBase, simulation }) => startOfWork(dragBase ?? simulation));
-  const opened = useSession(({ past, dragBase, simulation }) => (past[0] ?? dragBase ?? simulation).scenario);
+  const start = useSession(({ simulation }) => startOfWork(simulation));
+  const opened = useSession(({ past, simulation }) => (past[0] ?? simulation).scenario);
   const flaws = useSession(({ simulation }) => simulation.protocol.flaws);
   return own?.length ? own : commonTries(scenario, start, opened, flaws);
 }

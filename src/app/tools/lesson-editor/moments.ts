@@ -129,7 +129,7 @@ export function showInWorkbench(step: LessonStep): void {
   const { scenario, protocol } = read.value;
   const { simulation } = session.getState();
   const isAlreadyOpen = printText(simulation.scenario, simulation.protocol) === printText(scenario, protocol);
-  session.play(false);
+  session.stop();
   if (isAlreadyOpen) session.seek(step.look.at ?? 0);
   else session.open(scenario, protocol, step.look.at ?? 0);
   useUi.setState({ pointedTo: step.look.highlight ?? [] });

@@ -42,7 +42,7 @@ export function useStepPlayer(open: OpenLesson): PlayerProps {
   const { lesson, step } = open;
   const protocol = useSession((state) => state.simulation.protocol);
   // Nothing may appear in the strip while a fault is dragged on it.
-  const scenario = useSession(({ simulation, dragBase }) => (dragBase ?? simulation).scenario);
+  const scenario = useSession(({ simulation }) => simulation.scenario);
   const asking = useUi((state) => state.asking);
   const isPartial = useUi((state) => state.shownOnly !== undefined);
   const named = useNames();

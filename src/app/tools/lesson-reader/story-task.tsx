@@ -22,8 +22,8 @@ import styles from './story-task.module.css';
 export function useIsSolved(open: OpenLesson): boolean {
   const { lesson, step, scenario: given } = open;
   const task = whatIfChoice(open) === undefined ? lesson.steps[step]?.task : undefined;
-  const run = useSession(({ simulation, dragBase }) =>
-    task !== undefined && dragBase === undefined && simulation.status === 'finished' ? simulation : undefined,
+  const run = useSession(({ simulation, isDragging }) =>
+    task !== undefined && !isDragging && simulation.status === 'finished' ? simulation : undefined,
   );
   const at = useMemo(
     () => (task !== undefined && run !== undefined && isSolved(task, run, given) ? solvedAt(task, run) : undefined),
@@ -36,8 +36,7 @@ export function useIsSolved(open: OpenLesson): boolean {
     if (at === undefined) return;
     taskDone();
     if (!isNew || currentVeil() !== undefined) return;
-    session.play(false);
-    session.seek(at);
+    session.stop(at);
   }, [at]);
   return at !== undefined;
 }

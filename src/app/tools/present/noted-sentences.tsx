@@ -8,7 +8,7 @@ import { useTask } from '../../../scheduling/use-task.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { adjacentMoment } from '../../../story/moments/moments.ts';
 import { momentShownAt } from '../../../story/moments/shown-moment.ts';
-import { useSession, useSimulation } from '../../document/session/session.ts';
+import { useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { useMoment } from '../../player/picture/use-moment.ts';
@@ -23,7 +23,7 @@ export function NotedSentences() {
   const outcome = useOutcome(whole ?? run);
   const { moment } = useMoment();
   // While the run plays, the notes change only with the sentence.
-  const at = useSession(({ playing, cursor }) => (playing ? (moment?.at ?? 0) : cursor));
+  const at = useWithPlayhead(({ playing, cursor }) => (playing ? (moment?.at ?? 0) : cursor));
   const next = useTask(whole && [whole, at, outcome, figure], nextSentence).last?.value ?? '';
   const now = useMemo(() => textAt(run, at, moment, figure), [run, at, moment, figure]);
   useEffect(() => useNotes.setState({ sentences: [now, next].filter(Boolean) }), [now, next]);

@@ -16,7 +16,6 @@ import { Slide } from './slide.tsx';
 import { handleRemote, resetQuestion, shareSlides, useNotes } from './slides.ts';
 import { Toolbar } from './toolbar.tsx';
 import { useIsResting } from './use-is-resting.ts';
-import { waitAtEdits } from './wait-at-edits.ts';
 
 export function Presenter() {
   const { blank, code } = usePresenting();
@@ -28,7 +27,6 @@ export function Presenter() {
   useEffect(shareSlides, []);
   useEffect(followFullScreen, []);
   useEffect(listenForPresenterKeys, []);
-  useEffect(waitAtEdits, []);
   return (
     <main
       className={`${shared.column} ${styles.presentation}`}

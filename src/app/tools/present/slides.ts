@@ -8,7 +8,7 @@ import { runTitle } from '../../../story/title.ts';
 import type { LessonStep } from '../../../teach/lesson/lesson.ts';
 import { getOpen, subscribeToOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
-import { goToMoment } from '../../document/session/playing.ts';
+import { goToMoment, togglePlaying } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { currentVeil } from '../../document/session/veil.ts';
 import { goToStep, restoreStep, reveal, showAnswer } from '../lessons/lessons.ts';
@@ -70,7 +70,7 @@ export function handleRemote({ kind }: Remote): void {
   if (kind === 'back') turnSlide(-1);
   if (kind === 'blank') usePresenting.setState({ blank: !blank });
   if (kind === 'code') usePresenting.setState({ code: !code });
-  if (kind === 'play') session.play(!session.getState().playing);
+  if (kind === 'play') togglePlaying();
 }
 
 /** Sends the state to the notes window and handles its commands. The returned function stops that. */

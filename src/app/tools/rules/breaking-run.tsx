@@ -32,8 +32,8 @@ export function BreakingRun() {
   const computed = useTask([found], judgeFound).last;
   const isCurrent = change === searched && computed !== undefined && computed.inputs[0] === found;
   const failure = isCurrent && computed.value && lead ? failureOf(computed.value, lead.target) : undefined;
-  const ended = useSession(({ simulation, dragBase }) =>
-    simulation.scenario.rules && simulation.status !== 'running' && !dragBase ? simulation : undefined,
+  const ended = useSession(({ simulation, isDragging }) =>
+    simulation.scenario.rules && simulation.status !== 'running' && !isDragging ? simulation : undefined,
   );
   const open = useTask(ended && [ended], judgeOpenRun).value;
   const isSearching = status === 'running' || !isCurrent;
@@ -107,7 +107,7 @@ function show({ run, at }: ShownFailure): void {
   const scenario = { ...run.scenario, title: strings.runTitle };
   // A later find would be told beside the picture of this one.
   useBreakingSearch.stop();
-  session.play(false);
+  session.stop();
   if (!isWrittenAlike(session.getState().simulation.scenario, scenario))
     session.replace(scenario, protocol, strings.showTheRun);
   session.seek(at);

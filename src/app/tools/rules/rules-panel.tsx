@@ -49,7 +49,7 @@ export function RulesPanel() {
   const switches = protocol.options.filter(({ id }) => hidden.some(({ needs }) => needs?.option === id));
   return (
     // The listing follows the playhead, so the run stops for somebody who reaches into it.
-    <div className={styles.panel} ref={panel} onPointerDown={() => session.play(false)}>
+    <div className={styles.panel} ref={panel} onPointerDown={() => session.pause()}>
       {scenario.rules === undefined
         ? protocol.listing && <p className={controls.hint}>{strings.intro}</p>
         : !isStory && <BreakingRun />}

@@ -3,15 +3,14 @@
 import { ChevronFirst, ChevronLast, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import * as strings from '#strings/workbench.ts';
-import { SPEEDS } from '../../../store/play-state.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp } from '../../../store/session/state.ts';
+import { SPEEDS } from '../../../store/speeds.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button, IconButton } from '../../base/controls/button.tsx';
 import menu from '../../base/controls/menu.module.css';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
 import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
-import { goToEnd } from '../../document/session/playing.ts';
-import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useCursor, useSession, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { zoomBy } from '../../document/session/time-window.ts';
 import { ModelMenu } from './model-menu.tsx';
 import styles from './run-settings.module.css';
@@ -47,7 +46,7 @@ function Steps() {
   return (
     <div className={styles.group}>
       <IconButton Icon={ChevronFirst} size={18} name={strings.toTheStart} onClick={() => session.seek(0)} />
-      <IconButton Icon={ChevronLast} size={18} name={strings.toTheEnd} onClick={goToEnd} />
+      <IconButton Icon={ChevronLast} size={18} name={strings.toTheEnd} onClick={session.showEnd} />
       <EventCount />
     </div>
   );
@@ -58,7 +57,7 @@ function EventCount() {
   const { trace, status } = useSimulation();
   const steppedTo = useSession((state) => state.steppedTo);
   // Whole seconds, because the exact value changes in every frame.
-  const computed = useSession((state) =>
+  const computed = useWithPlayhead((state) =>
     isCatchingUp(state) ? Math.max(0, Math.floor(state.simulation.reached / 1_000_000)) : undefined,
   );
   return (

@@ -2,7 +2,7 @@
 import { FIRST_SECONDS, NOT_BEGUN, type Standing } from '../../../analysis/explore/breaking/search.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { createProgressTimer } from '../../../scheduling/worker.ts';
-import type { Session } from '../../../store/session.ts';
+import type { Session } from '../../../store/session/state.ts';
 import { createJob } from '../../base/workers/job.ts';
 import { session } from '../../document/session/session.ts';
 import { searchInWorkers } from './breaking-workers.ts';

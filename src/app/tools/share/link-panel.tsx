@@ -54,7 +54,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
 
 /** The title is saved with the run. The question is only in the link. */
 function Words() {
-  const question = useLinkQuestion((state) => state.typed ?? state.question ?? '');
+  const { question: asked = '', typed: question = asked } = useLinkQuestion();
   const title = useSession(({ simulation }) => listedTitle(simulation.scenario, simulation.protocol));
   return (
     <div className={styles.words}>

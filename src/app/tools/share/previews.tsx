@@ -8,13 +8,13 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { pngOf } from '../../../media/paint.ts';
 import { type PictureFile, type PictureOptions, pictureAt, svgOf } from '../../../media/picture-file.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
-import { isStopped } from '../../../store/session.ts';
+import { isStopped } from '../../../store/session/state.ts';
 import { keyMoment } from '../../../story/moments/moments.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { shownTheme } from '../../base/browser/theme.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
-import { useSession } from '../../document/session/session.ts';
+import { useWithPlayhead } from '../../document/session/session.ts';
 import { currentTimelineView } from '../../document/session/timeline-view.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useView } from '../../player/picture/use-view.ts';
@@ -27,7 +27,7 @@ const SIZE = { width: 720, height: 360 } as const;
 
 /** Without a time it shows the key moment. */
 export function RunPreview({ at: wanted }: { readonly at: number | undefined }) {
-  const run = useSession((state) =>
+  const run = useWithPlayhead((state) =>
     state.simulation.status !== 'running' || isStopped(state) ? state.simulation : undefined,
   );
   const view = useView(undefined, false);

@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { useOpen } from '../../document/open/open.ts';
-import { suspendPlaying } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 
 // The run is paused before these are loaded: while it plays, each module waits for a frame to be drawn.
@@ -15,7 +14,10 @@ export function ShareDialog() {
   const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
   const [wasPlaying] = useState(session.getState().playing);
   // A saved picture must be the one that its preview shows.
-  useEffect(suspendPlaying, []);
+  useEffect(() => {
+    session.suspend();
+    return session.resume;
+  }, []);
   const Content = (isLearning || isWriting) && !hasPageRun ? ShareLesson : ShareTabs;
   return <Content wasPlaying={wasPlaying} />;
 }

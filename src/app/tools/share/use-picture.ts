@@ -9,12 +9,12 @@ import { withFirstPart } from '../../../draw/diagram/space-time/first-part.ts';
 import type { Style } from '../../../media/illustrator.ts';
 import { type PictureFile, type PictureOptions, pictureAt, TIMELINE_SIZE } from '../../../media/picture-file.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
-import { isCatchingUp } from '../../../store/session.ts';
+import { isCatchingUp } from '../../../store/session/state.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { isOverview, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { linkViewOf, timelineViewOf } from '../../../story/view/timeline-view.ts';
 import { useIsClosing } from '../../document/open/closing.ts';
-import { session, useSession } from '../../document/session/session.ts';
+import { session, useWithPlayhead } from '../../document/session/session.ts';
 import { currentTimelineView } from '../../document/session/timeline-view.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useHidesFuture } from './use-start.ts';
@@ -43,7 +43,7 @@ export function usePicture({ figure, theme }: Style, switches: PictureSwitches):
 /** The run as it was when it had reached the playhead. A moment of a long run need not wait for the end. */
 function useRunToPlayhead(): Simulation | undefined {
   const [run, setRun] = useState<Simulation>();
-  const isThere = useSession((state) => !isCatchingUp(state));
+  const isThere = useWithPlayhead((state) => !isCatchingUp(state));
   if (isThere && run === undefined) setRun(session.getState().simulation);
   return run;
 }

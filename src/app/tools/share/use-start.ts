@@ -5,8 +5,8 @@ import * as strings from '#strings/share.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import type { Choice } from '../../../views/ui/tabs.tsx';
 import { pressPairs } from '../../document/session/hide-result.ts';
-import { sharedQuestion, useLinkQuestion } from '../../document/session/link-question.ts';
-import { useSession } from '../../document/session/session.ts';
+import { useSharedQuestion } from '../../document/session/link-question.ts';
+import { useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { timelinePairs } from '../../document/session/timeline-view.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
@@ -22,10 +22,10 @@ interface Start {
 
 /** `isAtPlayhead`: a run opens there until the user chooses another place. With a question it opens paused. */
 export function useStart(shared: SharedLesson | undefined, view: string | undefined, isAtPlayhead: boolean): Start {
-  const { question = '', asked = '' } = sharedQuestion(useLinkQuestion());
+  const { question = '', asked = '' } = useSharedQuestion();
   const scenario = useSession(({ simulation }) => simulation.scenario);
   const protocol = useSession(({ simulation }) => simulation.protocol);
-  const cursor = useSession((state) => Math.round(state.cursor));
+  const cursor = useWithPlayhead((state) => Math.round(state.cursor));
   const times = useTimes(cursor);
   const [chosen, onChange] = useState<string>();
   const value =
@@ -53,7 +53,7 @@ export function useStart(shared: SharedLesson | undefined, view: string | undefi
 
 /** The moments, numbered as in the strip, and the playhead if it stands between them. */
 function useTimes(cursor: number): readonly Choice<string>[] {
-  const moments = useSession((state) => currentChapter(state)?.moments) ?? [];
+  const moments = useWithPlayhead((state) => currentChapter(state)?.moments) ?? [];
   const named = useNames();
   const hidesTitles = useHidesFuture();
   const choices = moments.map(({ at, title }, index) => ({

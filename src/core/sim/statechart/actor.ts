@@ -4,7 +4,7 @@
  * reused, inert scope per machine, because XState's public `transition()` creates an actor on every call. A test checks
  * that all three ways agree (docs/dev/adr/statecharts.md).
  */
-import { createActor } from 'xstate';
+import { type AnyActor, type AnyActorScope, createActor } from 'xstate';
 import { type CompiledChart, compile, enter, react } from './compiled-chart.ts';
 import type { Chart, Effect, Machine, ProcessEvent, ProcessInput, Reaction, Reducer, Snapshot } from './machine.ts';
 
@@ -116,9 +116,16 @@ export function scopeOf(machine: Chart, input?: unknown): Scope {
 }
 
 function createScope(machine: Chart, input: unknown): Scope {
-  const self = createActor(machine, { input });
   const effects: Effect[] = [];
-  const scope: Scope['scope'] = {
+  const scope = inertScope(createActor(machine, { input }), ({ type, params }) => void effects.push({ type, params }));
+  const cached = { effects, scope };
+  scopes.set(machine, cached);
+  return cached;
+}
+
+/** What `machine.transition` needs from an actor. `self` is never started. */
+export function inertScope(self: AnyActor, actionExecutor: AnyActorScope['actionExecutor']): AnyActorScope {
+  return {
     self,
     id: '',
     sessionId: '',
@@ -127,11 +134,6 @@ function createScope(machine: Chart, input: unknown): Scope {
     defer: () => {},
     emit: () => {},
     stopChild: () => {},
-    actionExecutor: ({ type, params }) => {
-      effects.push({ type, params });
-    },
+    actionExecutor,
   };
-  const cached = { effects, scope };
-  scopes.set(machine, cached);
-  return cached;
 }

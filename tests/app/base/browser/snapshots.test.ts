@@ -67,15 +67,15 @@ describe('what React draws of a run', () => {
     const { change } = await watch({ selection: { kind: 'fault', fault: 0 } });
     const edited = (seed: number) => begin({ ...scenario, seed }, protocol);
     const [first, second, third] = [edited(1), edited(2), edited(3)];
-    expect(change({ dragBase: whole, simulation: first }).simulation).toBe(first);
+    expect(change({ isDragging: true, simulation: first }).simulation).toBe(first);
     expect(change({ simulation: second }).simulation).toBe(first);
-    expect(change({ dragBase: undefined, simulation: third }).simulation).toBe(third);
+    expect(change({ isDragging: false, simulation: third }).simulation).toBe(third);
   });
 
   it('follows each move at once where no timeline does, as soon as the run has reached the playhead', async () => {
     const { change } = await watch({ selection: { kind: 'fault', fault: 0 }, hasTimeline: false });
     const [first, second] = [1, 2].map((seed) => ({ ...upTo(500), scenario: { ...scenario, seed } }));
-    change({ dragBase: whole, simulation: first });
+    change({ isDragging: true, simulation: first });
     expect(change({ simulation: { ...second, reached: 5 } }).simulation).toBe(first);
     expect(change({ simulation: second }).simulation).toBe(second);
   });
@@ -84,7 +84,7 @@ describe('what React draws of a run', () => {
     const { change, shown } = await watch({
       selection: { kind: 'fault', fault: 0 },
       hasTimeline: true,
-      dragBase: whole,
+      isDragging: true,
     });
     const moved = { ...upTo(500), scenario: { ...scenario, seed: 1 } };
     change({ simulation: { ...moved, reached: 5 } });

@@ -12,7 +12,7 @@ const ui = async () => (await import('../../../../src/app/document/session/ui.ts
 describe('a saved run opens where it was left', () => {
   it.each([
     ['by closing its tab', ({ tab }) => tab.fire('pagehide')],
-    ['paused', ({ session }) => [true, false].map((playing) => session.play(playing))],
+    ['paused', ({ session }) => [session.play(), session.pause()]],
     ['for another page', (page) => page.visit('#/topics')],
     ['for a found run', (page) => page.openRun(page.session.getState().simulation)],
   ])('%s', async (_, leave) => {
@@ -37,7 +37,7 @@ it('a run that was watched past its end opens there, unchanged and with its step
   await page.edit('Mine');
   const saved = await page.saved();
   const late = page.session.getState().simulation.scenario.duration + 500_000;
-  page.session.watchAt(late);
+  page.session.stop(late);
   tab.fire('pagehide');
   tab.entries.push({ state: null, url: new URL(`http://localhost/#/yours/${saved[0].id}`) });
   const later = await load(tab, 'navigate');

@@ -37,7 +37,6 @@ async function embedded(window: object, stored = {}) {
   const lessons = await import('../../../../src/app/tools/lessons/lessons.ts');
   const { reportLesson } = await import('../../../../src/app/tools/lessons/report-lesson.ts');
   const { useCourse } = await import('../../../../src/app/tools/lms/report-to-course.ts');
-  const { advance } = await import('../../../../src/core/sim/engine/simulation.ts');
   vi.useFakeTimers();
   return {
     ...lessons,
@@ -48,7 +47,7 @@ async function embedded(window: object, stored = {}) {
     connection: () => useCourse.getState().connection,
     answer: (choice: string) => {
       lessons.answer(choice);
-      page.session.setState(({ simulation }) => ({ simulation: advance(simulation, simulation.scenario.duration) }));
+      page.session.compute(Infinity, Infinity);
     },
   };
 }

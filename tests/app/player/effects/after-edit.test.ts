@@ -8,12 +8,10 @@ afterAll(() => void vi.unstubAllGlobals());
 async function editAt(cursor: number, playing = false, link = '#/raft/start-up') {
   const { session, visit } = await openPage();
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
-  const { afterEdit } = await import('../../../../src/app/player/effects/after-edit.ts');
   await visit(link);
-  session.seek(cursor);
-  session.play(playing);
+  session.stop(cursor);
+  if (playing) session.play();
   session.edit(addFault({ kind: 'crash', process: 'S1', at: 100_000 }), 'crash');
-  afterEdit(session.getState().lastEdit);
   return session.getState();
 }
 

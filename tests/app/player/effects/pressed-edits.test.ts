@@ -15,12 +15,10 @@ async function load() {
   const { session, visit } = await openPage();
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
   await visit('#/raft/start-up');
-  (await import('../../../../src/app/tools/present/wait-at-edits.ts')).waitAtEdits();
   return {
     session,
     ...(await import('../../../../src/app/player/offers/event-offers.ts')),
     ...(await import('../../../../src/app/document/open/open.ts')),
-    ...(await import('../../../../src/app/player/effects/after-edit.ts')),
     ...(await import('../../../../src/app/player/offers/take-offer.ts')),
   };
 }
@@ -53,11 +51,10 @@ it.each(['playing', 'paused', 'presented'])('no pressed edit moves the playhead 
     session.open(scenario, session.getState().simulation.protocol);
     for (const at of [pick([400_000, 523_000]), pick([523_000, 777_000, 1_000_000])]) {
       session.compute(Infinity, Infinity);
-      session.seek(at);
-      session.play(mode === 'playing' && at < scenario.duration);
+      session.pause(at);
+      if (mode === 'playing' && at < scenario.duration) session.play();
       const offer = randomOffer(session.getState().simulation, page.editPoint(), pick);
       page.takeOffer(offer);
-      page.afterEdit(session.getState().lastEdit);
       expect(session.getState().cursor, `${seed}: ${offer.label}`).toBeGreaterThanOrEqual(at);
     }
   }

@@ -22,7 +22,8 @@ it('puts the run before the edits beside the one in hand, as they are computed, 
   const before = computed();
   session.edit((old) => ({ ...old, seed: 2 }), 'seed');
   const now = computed();
-  session.setState({ cursor: 400_000, playing: true });
+  session.seek(400_000);
+  session.play();
 
   compare();
   const address = compareAddress(sideLink(before), sideLink(now));

@@ -36,7 +36,6 @@ async function openHomework(stored = {}, search = '') {
   await page.visit(`#/lesson/${NAME}/1`);
   const lessons = await import('../../../../src/app/tools/lessons/lessons.ts');
   const sheets = await import('../../../../src/teach/answers/answer-sheet.ts');
-  const { advance } = await import('../../../../src/core/sim/engine/simulation.ts');
   return {
     ...page,
     ...lessons,
@@ -44,7 +43,7 @@ async function openHomework(stored = {}, search = '') {
     ...(await import('../../../../src/app/tools/present/slides.ts')),
     answer(given: string) {
       lessons.answer(given);
-      page.session.setState(({ simulation }) => ({ simulation: advance(simulation, simulation.scenario.duration) }));
+      page.session.compute(Infinity, Infinity);
     },
     async row() {
       const { sheetOf } = await import('../../../../src/app/tools/class-answers/lesson-sheet.ts');

@@ -37,9 +37,8 @@ it('the run is held until the right answer, and only the first answer is saved',
   await visit(`#/lesson/v1/${packCode(LESSON)}`);
   const { answer, goToStep, tryAgain } = await import('../../../../src/app/tools/lessons/lessons.ts');
   const { useUi } = await import('../../../../src/app/document/session/ui.ts');
-  const { advance } = await import('../../../../src/core/sim/engine/simulation.ts');
   const furthest = () => {
-    session.setState(({ simulation }) => ({ simulation: advance(simulation, 400_000) }));
+    session.compute(400_000, Infinity);
     session.seek(400_000);
     return session.getState().cursor / 1000;
   };

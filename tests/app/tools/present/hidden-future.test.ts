@@ -9,11 +9,8 @@ async function load() {
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
   const { setPresenting } = await import('../../../../src/app/document/open/open.ts');
   const { currentVeil } = await import('../../../../src/app/document/session/veil.ts');
-  const { afterEdit } = await import('../../../../src/app/player/effects/after-edit.ts');
-  const { waitAtEdits } = await import('../../../../src/app/tools/present/wait-at-edits.ts');
   const { editAt } = await import('../../../../src/app/document/session/edit-at.ts');
-  waitAtEdits();
-  return { session, setPresenting, currentVeil, afterEdit, editAt, run: session.getState().simulation };
+  return { session, setPresenting, currentVeil, editAt, run: session.getState().simulation };
 }
 
 let page: Awaited<ReturnType<typeof load>>;
@@ -50,9 +47,8 @@ it.each([
   ['another client', (scenario) => ({ ...scenario, clients: ['C1', 'C2'] }), 900_000],
 ])('it waits before the consequences of %s', (label, edit, cursor) => {
   const session = presentAt(900_000);
-  session.play(true);
+  session.play();
   session.edit(edit, label);
-  page.afterEdit(session.getState().lastEdit);
   expect(session.getState()).toMatchObject({ playing: false, cursor });
 });
 
@@ -64,7 +60,6 @@ set relay=false chatter=0
   const session = presentAt(0);
   session.open(scenario, protocol, 400_000);
   page.editAt(100_000, addFault({ kind: 'drop', message: 'P-R.1', at: 100_000 }), 'Drop');
-  page.afterEdit(session.getState().lastEdit);
   expect(page.currentVeil()).toBe('presenter');
   expect(session.getState()).toMatchObject({ playing: false, cursor: 400_000 });
 });

@@ -6,7 +6,7 @@ import { atOnce } from '../../../../src/core/base/at-once.ts';
 import { ok } from '../../../../src/core/base/result.ts';
 import { repairPath } from '../../../../src/core/scenario/repair/repair-link.ts';
 import { openLink } from '../../../../src/node/api/open-scenario.ts';
-import { createSession } from '../../../../src/store/session.ts';
+import { createSession } from '../../../../src/store/session/session.ts';
 import { seekMoment } from '../../../../src/store/stepping.ts';
 import { moments } from '../../../../src/story/moments/moments.ts';
 import { itemOfLink } from '../../../../src/teach/course/read-item.ts';

@@ -1,6 +1,6 @@
 /** The playhead for marks that move with every frame. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { TrueTime } from '../core/model/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 
 /** `end` limits it, because a run may be shorter, or computed less far. */
 export function playheadOf<State extends { readonly cursor: TrueTime }>(

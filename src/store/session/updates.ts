@@ -1,0 +1,81 @@
+/** The session's events that change its data, and no mode. Each function gives the change. */
+
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { paired, type Selection } from '../../story/view/selection.ts';
+import { revealing, type TimeSpan } from '../../story/view/time-span.ts';
+import { choosing, type ViewState } from '../../story/view/view.ts';
+import { partsUpTo } from '../history-parts.ts';
+import { plannedRun, watchedAt } from '../live.ts';
+import { nextNotice } from '../notice.ts';
+import type { Recording } from '../recording.ts';
+import { SPEEDS } from '../speeds.ts';
+import { compute, computeReference } from './moving.ts';
+import type { Change, SessionData, Stretch } from './state.ts';
+
+type State = SessionData;
+
+export const UPDATES = {
+  setSpeed: (_: State, speed: number): Change => ({ speed: Math.min(Math.max(speed, SPEEDS.min), SPEEDS.max) }),
+  /** Switches between adaptive and constant speed. */
+  follow: (_: State, follows: boolean): Change => ({ follows, speed: SPEEDS.usual }),
+  /** Playing pauses at its end. While a question is open the playhead cannot pass that, and Play there starts it again. */
+  limitTo: (_: State, stretch: Stretch | undefined): Change => ({ stretch }),
+
+  /** undefined: the lab chooses it again. */
+  setWindow: (state: State, window: TimeSpan | undefined): Change => choosing(state, window),
+  /** Brings a span into view, unless the user has chosen the window or is dragging a fault. */
+  reveal: ({ window, simulation, isWindowChosen, draft }: State, span: TimeSpan): Change =>
+    isWindowChosen || draft ? {} : { window: revealing(window, simulation.scenario.duration, span) },
+  /** Switches between every message in true time, and folded routine. A chosen window stays. */
+  showTrueTime: (_: State, isTrueTime: boolean): Change => ({ isTrueTime }),
+  /** The timeline reports how it has folded time. */
+  setAxis: (_: State, axis: ViewState['axis']): Change => ({ axis }),
+  /** Puts the playhead and the window exactly there, as when a view is left again. */
+  setView: (_: State, view: Partial<Pick<State, 'cursor' | 'window' | 'isWindowChosen' | 'isTrueTime'>>): Change =>
+    view,
+
+  select: ({ comparing }: State, selection: Selection): Change => ({
+    selection: paired(comparing, selection),
+    comparing: undefined,
+  }),
+  /** The next selected event is compared with `event`; undefined cancels that. */
+  compareWithNext: (_: State, event: EventId | undefined): Change => ({ comparing: event }),
+  hover: (_: State, event: EventId | undefined): Change => ({ hover: event }),
+  /** undefined takes the notice away. */
+  tell: ({ notice }: State, text: string | undefined): Change => ({
+    notice: text === undefined ? undefined : nextNotice(notice, text),
+  }),
+
+  /** Ends the comparison with the new run. */
+  keepNew: (): Change => ({ reference: undefined }),
+  restoreUndo: (_: State, stacks: Pick<State, 'past' | 'future'>): Change => stacks,
+  /** The fault track shows `draft` until its run is recorded. */
+  draftRecording: ({ recording }: State, draft: Recording['draft']): Change => ({
+    recording: recording && { ...recording, draft },
+  }),
+
+  compute,
+  computeReference,
+  resumeComputing: (): Change => ({ stoppedScenario: undefined }),
+  /** Takes the run that has the time which the last edit needs. */
+  takeRoom: (state: State, run: Simulation): Change => ({
+    lastEdit: state.lastEdit && { ...state.lastEdit, needsRoom: false },
+    ...(run !== plannedRun(state) && watchedAt(run, state.cursor)),
+  }),
+  /** Takes a run that goes on past the planned end. */
+  takeLongerRun: (state: State, simulation: Simulation): Change => {
+    const planned = plannedRun(state);
+    return { simulation, planned, cursor: Math.max(state.cursor, planned.reached + 1) };
+  },
+  /** Takes what the narrator has found. */
+  takeTold: (_: State, told: Partial<Pick<State, 'told' | 'chapter' | 'history' | 'heldSentence'>>): Change => told,
+  /** Asks for the chapter of the history before those that are shown. */
+  showEarlier: ({ history, cursor }: State): Change => {
+    const from: TrueTime | undefined = history && partsUpTo(history.parts, cursor)[0]?.from;
+    return history && from ? { history: { ...history, wantedAt: from - 1 } } : {};
+  },
+} as const;
+
+export type Updates = typeof UPDATES;
