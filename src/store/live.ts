@@ -53,7 +53,7 @@ export function isAtLimit({ scenario, status }: Simulation): boolean {
 
 /** Whether nothing would happen after the end of a finished run: no timer, message, request or fault is due. */
 export function comesToRest(run: Simulation): boolean {
-  const isAhead = (at: TrueTime | undefined) => at !== undefined && at > run.reached && at <= MAX_DURATION;
+  const isAhead = (at: TrueTime | undefined) => at !== undefined && at > run.reached && Number.isFinite(at);
   return (
     run.status === 'finished' &&
     !isAhead(dueAfterEnd(run)) &&

@@ -15,7 +15,7 @@ import { isStopped, type SessionNow } from './session/state.ts';
 const lastStepOf = memoize((_: SessionStore): { to?: TrueTime } => ({}));
 
 /** A search that needs more of the run computes it in pieces of this many real ms. */
-const PIECE_MS = 4;
+export const PIECE_MS = 4;
 
 interface StepOptions {
   /** A step forward plays what lies between. A second step meanwhile jumps. */
@@ -88,7 +88,7 @@ function* completeChapter(session: SessionStore, start: SessionNow): Pieces {
   }
 }
 
-function isUntouched(now: SessionNow, start: SessionNow): boolean {
+export function isUntouched(now: SessionNow, start: SessionNow): boolean {
   return (
     !now.playing && now.cursor === start.cursor && isSameScenario(now.simulation.scenario, start.simulation.scenario)
   );

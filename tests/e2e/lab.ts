@@ -35,11 +35,19 @@ export const test = base.extend<Fixtures>({
 export { CLUSTER, linkOf } from './links.ts';
 export { expect };
 
-/** Opens a scenario and waits until its whole run is known. */
+/** Opens a scenario, waits until its whole run is known, and pauses there as its user. */
 export async function open(page: Page, lines: readonly string[], at = 2000): Promise<void> {
   await page.goto(linkOf(lines, at));
   await expect(page.getByTestId('time')).toHaveText(`${(at / 1000).toFixed(3)} s`);
   await known(page);
+  await pauseHere(page);
+}
+
+/** After a link's pause a press plays on. Play and Pause within one frame make the pause the user's. */
+export async function pauseHere(page: Page): Promise<void> {
+  await page.evaluate(() => {
+    for (const key of ['k', 'k']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  });
 }
 
 /** Opens a scenario at a moment and lets it play on: most hands reach for things that move. */

@@ -86,6 +86,8 @@ export async function loadPresses() {
   return {
     session,
     run,
+    presses,
+    player: app.sessionPlayer(session),
     hasBegun: app.hasBegun,
     pressedAt: () => pressedAt,
     print: (line) => ('kind' in line ? app.printFaultLine(line) : JSON.stringify(line)),

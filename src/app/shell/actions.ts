@@ -4,6 +4,7 @@ import type { ShellActions } from '../base/controls/shell-actions.ts';
 import { hasRun } from '../document/session/empty-run.ts';
 import { session } from '../document/session/session.ts';
 import { whenLoaded } from '../document/session/when-loaded.ts';
+import { takeOverOrLetRun } from '../tools/commands/commands.ts';
 
 export const ACTIONS: ShellActions = {
   tell: session.tell,
@@ -12,6 +13,7 @@ export const ACTIONS: ShellActions = {
       copyText(hasRun(session.getState()) ? pageAddress(currentLink()) : location.href),
     ),
   saveAll: () => whenLoaded(import('../pages/your-runs/export-all.ts'), ({ exportAll }) => exportAll()),
+  playByHand: takeOverOrLetRun,
   openFiles: (files, expected) =>
     whenLoaded(import('./files/open-files.ts'), ({ openFiles }) => openFiles(files, expected)),
 };

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/shell.ts';
+import { startAgain } from '#strings/workbench.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Session } from '../../store/session/state.ts';
 import controls from '../../views/ui/controls.module.css';
@@ -51,11 +52,21 @@ export function Notices() {
               {strings.undo}
             </Button>
           )}
+          {notice.offers === 'start again' && (
+            <Button look="plain" onClick={goToStart}>
+              {startAgain}
+            </Button>
+          )}
         </aside>
       )}
       {first && !isRecorded && !isStory && <ChangesNotice first={first} isAtTop={isQuiet} />}
     </>
   );
+}
+
+function goToStart(): void {
+  session.tell(undefined);
+  session.playFrom(0);
 }
 
 function isStep({ past, opening }: Session, old: Session): boolean {

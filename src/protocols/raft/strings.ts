@@ -175,7 +175,7 @@ export const entersJoint = (process: string, old: readonly string[], voters: rea
 export const snapshot = 'snapshot';
 export const voters = 'voters';
 export const addServer = 'Add to the cluster';
-export const makeLeader = 'Make leader';
+export const makeLeader = 'Ask the leader to hand over';
 export const removeServer = 'Remove from the cluster';
 
 export const isDeposed = (process: string, old: number, term: number) =>

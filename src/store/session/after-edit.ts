@@ -21,7 +21,6 @@ export interface Edited {
   readonly isActing: boolean;
   /** The run is shown as it is written, and does not play. */
   readonly isExact: boolean;
-  readonly resumes?: boolean | undefined;
 }
 
 export function mayPlayUnasked({ allowsMotion, isStepwise }: SessionData): boolean {

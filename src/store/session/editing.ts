@@ -6,13 +6,14 @@ import { asSentence, joined, timeText } from '../../core/base/words.ts';
 import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
 import { rewind, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { endOf } from '../../story/view/first-view.ts';
 import { clampView, dragHorizon, shownWindow } from '../../story/view/view.ts';
 import { placeEdit } from '../copy.ts';
 import type { Edit } from '../edits.ts';
 import { withPress } from '../history-parts.ts';
 import { limitText } from '../in-english.ts';
 import { newLineage } from '../lineage.ts';
-import { plannedRun } from '../live.ts';
+import { isAtLimit, plannedRun } from '../live.ts';
 import { type Notice, nextNotice } from '../notice.ts';
 import { refusalText } from '../refusal.ts';
 import { afterEdit, type StepOptions } from '../undo.ts';
@@ -31,8 +32,6 @@ export interface EditOptions extends Omit<StepOptions, 'pressed'> {
   readonly says?: string | false | undefined;
   /** `process`: only a selected process, so that a later request does not go to a crashed server by surprise. */
   readonly deselects?: true | 'process';
-  /** Only for the old rules. */
-  readonly resumes?: boolean;
 }
 
 export interface EditEvent extends EditOptions {
@@ -73,12 +72,14 @@ export function cursorBeforeEdit({ draft, cursor, cursorBeforeDrag }: SessionDat
 }
 
 /** One step of Undo. The error says why the edit is refused. */
-export function edit(state: SessionData, event: EditEvent): Result<Change, string> {
+export function edit(state: SessionData, event: EditEvent): Result<Change, Notice> {
   const { label, actsAt, isExact = false, says, deselects } = event;
   const { cursor, reference } = state;
   const base = isExact ? plannedRun(state) : state.simulation;
+  if (actsAt !== undefined && isAtLimit(base) && Math.min(actsAt, cursor) >= endOf(base))
+    return fail(nextNotice(state.notice, strings.nothingAfterLimit(timeText(endOf(base))), 'start again'));
   const changed = changedScenario(base, event);
-  if (!changed.ok) return changed;
+  if (!changed.ok) return fail(nextNotice(state.notice, changed.error));
   const { scenario, lineage, openCopy } = placeEdit(state, base, changed.value, event.tried !== undefined);
   const [rewound, same] = rewind(base, scenario);
   const isNow = isPressAtPlayhead(state, event);

@@ -23,11 +23,11 @@ const startOf = (state: SessionData) => ({ before: state.simulation.scenario, cu
 const applyEdit = chart.enqueueActions(({ context, event, enqueue }) => {
   assert(event.type === 'edit', 'an edit');
   const edited = edit(context, event);
-  if (!edited.ok) return enqueue.assign({ draft: undefined, notice: nextNotice(context.notice, edited.error) });
+  if (!edited.ok) return enqueue.assign({ draft: undefined, notice: edited.error });
   enqueue.assign(edited.value);
-  const { actsAt, isExact = false, resumes } = event;
+  const { actsAt, isExact = false } = event;
   const isActing = edited.value.past?.at(-1)?.pressed !== undefined;
-  enqueue.raise({ type: 'edited', ...startOf(context), actsAt, isActing, isExact, resumes });
+  enqueue.raise({ type: 'edited', ...startOf(context), actsAt, isActing, isExact });
   if (isPressAtPlayhead(context, event)) enqueue.raise({ type: 'pressed' });
 });
 

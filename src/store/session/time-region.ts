@@ -1,4 +1,4 @@
-/** The modes of time: who has paused the run, or how it plays. This is the only place that decides whether it plays. */
+/** The modes of time: who has paused the run, or how it plays. Only this file decides whether it plays. The docs draw the transitions that have a `description`. */
 
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { following } from '../../story/view/view.ts';
@@ -29,10 +29,10 @@ const playEdit = {
 } as const;
 const hasSomethingToPlay: On<'edited' | 'dragged'> = ({ context, event }) => playsFrom(context, event) !== undefined;
 
-/** A dragged fault is not replayed in the middle of a run that somebody is looking at. A lesson's learner waits for it. */
+/** A press plays on. A moved fault is replayed only from an end of the run, or for a lesson's learner, who waits for it. */
 function wakesUp(state: SessionData, edited: Edited): boolean {
   const isAtEdge = state.cursor <= 0 || state.cursor >= edited.before.duration;
-  return (edited.resumes === true || isAtEdge || state.keepsEnd) && playsFrom(state, edited) !== undefined;
+  return (edited.actsAt !== undefined || isAtEdge || state.keepsEnd) && playsFrom(state, edited) !== undefined;
 }
 
 /** Only a press lets a presentation play on. */
@@ -48,15 +48,24 @@ const waitForTeacher = {
 export const timeRegion = chart.createStateConfig({
   initial: 'paused',
   on: {
-    open: '#byLab',
-    play: { target: '#moving', actions: change<'play'>((state, { goal }) => ({ ...beforePlaying(state), goal })) },
+    open: { target: '#byLab', description: '(a link)' },
+    play: {
+      description: '(Play)',
+      target: '#moving',
+      actions: change<'play'>((state, { goal }) => ({ ...beforePlaying(state), goal })),
+    },
     start: [
       { guard: mayPlay, target: '#resting', actions: [change<'start'>((_, { options }) => options), startPlaying] },
       { actions: change<'start'>((_, { options }) => options) },
     ],
     playFrom: [{ guard: mayPlay, target: '#resting', actions: [goThere, startPlaying] }, { actions: goThere }],
-    step: { target: '#stepping', actions: change<'step'>((state, { goal }) => ({ ...beforePlaying(state), goal })) },
+    step: {
+      description: '(Next)',
+      target: '#stepping',
+      actions: change<'step'>((state, { goal }) => ({ ...beforePlaying(state), goal })),
+    },
     pause: {
+      description: '(Pause)',
       target: '#byUser',
       actions: [
         goThere,
@@ -73,7 +82,6 @@ export const timeRegion = chart.createStateConfig({
     stopComputing: { target: '#byUser', actions: change(stopComputing) },
     edited: waitForTeacher,
     dragged: waitForTeacher,
-    returned: '#byLab',
   },
   states: {
     paused: {
@@ -83,16 +91,19 @@ export const timeRegion = chart.createStateConfig({
         /** At a result, for a link, or for a tool. */
         byLab: {
           id: 'byLab',
-          on: { edited: { guard: ({ context, event }) => wakesUp(context, event), ...playEdit } },
+          on: {
+            edited: { description: '(a press)', guard: ({ context, event }) => wakesUp(context, event), ...playEdit },
+          },
         },
         /** A pause lasts: only a control of time ends it. */
         byUser: {
           id: 'byUser',
           tags: 'isPausedByUser',
           on: {
-            edited: { guard: ({ context, event }) => wakesUp(context, event), ...playEdit },
+            playFrom: { actions: goThere },
             stop: { actions: stopThere },
-            returned: {},
+
+            edited: [waitForTeacher, { description: '(a press)' }],
           },
         },
       },
@@ -102,12 +113,18 @@ export const timeRegion = chart.createStateConfig({
       tags: 'playing',
       on: {
         frame: [
-          { guard: isThere, target: '#byLab', actions: [advance, change(endNotice)] },
-          { guard: ({ context, event }) => restsAt(context, event.to), target: '#resting', actions: advance },
-          { target: '#moving', actions: advance },
+          { description: '(at the result)', guard: isThere, target: '#byLab', actions: [advance, change(endNotice)] },
+          {
+            description: '(at a moment)',
+            guard: ({ context, event }) => restsAt(context, event.to),
+            target: '#resting',
+            actions: advance,
+          },
+          { description: '(once it is read)', target: '#moving', actions: advance },
         ],
         seek: { target: '#moving', actions: goThere },
         edited: { guard: hasSomethingToPlay, ...playEdit },
+        returned: '#byLab',
         suspend: '#suspended',
       },
       states: {
@@ -121,6 +138,7 @@ export const timeRegion = chart.createStateConfig({
           on: {
             frame: [
               {
+                description: '(at the stop)',
                 guard: isThere,
                 target: '#byUser',
                 actions: [advance, change(({ goal }) => ({ steppedTo: goal?.event }))],
@@ -128,6 +146,7 @@ export const timeRegion = chart.createStateConfig({
               { actions: advance },
             ],
             seek: { target: '#byUser', actions: goThere },
+            playFrom: { target: '#byUser', actions: goThere },
             edited: [waitForTeacher, { target: '#byUser' }],
             returned: '#byUser',
             suspend: '#byUser',
@@ -136,6 +155,6 @@ export const timeRegion = chart.createStateConfig({
       },
     },
     /** A dialog is open, or a frame is out of view. */
-    suspended: { id: 'suspended', on: { resume: '#resting' } },
+    suspended: { id: 'suspended', on: { resume: '#resting', returned: '#byLab' } },
   },
 });

@@ -12,9 +12,9 @@ import type { Change, SessionData } from './state.ts';
 /** The stack from which a step is taken: `past` for Undo. */
 export type Side = 'past' | 'future';
 
-/** Where the playhead goes for a step. undefined: it stays. */
-export function returnTime({ heldAt }: UndoEntry, _side: Side): TrueTime | undefined {
-  return heldAt;
+/** The playhead returns to a press, and to a move by hand. undefined: it stays, as for a setting or a drag. */
+export function returnTime({ heldAt, pressed }: UndoEntry, from: Side): TrueTime | undefined {
+  return heldAt ?? (from === 'past' ? pressed?.before : pressed?.after);
 }
 
 export function takeStep(state: SessionData, entry: UndoEntry, from: Side): Change {

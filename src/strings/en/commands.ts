@@ -27,6 +27,7 @@ export const TITLES: Readonly<Record<string, string>> = {
   next: 'Next event',
   previous: 'Previous event',
   'next-moment': 'Next key moment',
+  'one-message': 'Next message that arrives or is lost',
   'previous-moment': 'Previous key moment',
   later: '100 ms later',
   earlier: '100 ms earlier',

@@ -8,3 +8,6 @@ export const cannotBeRead = (name: string, reason: string) => `${name} cannot be
 export const longestRun = (length: string) => `The run stops here: ${length} is the limit for one run.`;
 export const copyOf = (title: string) => `Copy of “${title}”`;
 export const preparedRunStays = 'That would change the run that you prepared. End the presentation first.';
+export const noMoreMessages = 'No more messages arrive, apart from routine ones such as heartbeats.';
+export const nothingAfterLimit = (time: string) =>
+  `This run cannot go past ${time}, so nothing more can happen here. Go back to an earlier time, or start again.`;

@@ -148,3 +148,4 @@ export const justLater = '1 ms later';
 export const changesTheJumpAt = (time: string) => `This changes the jump at ${time}.`;
 export const onlyOneMaySend = (client: string, setting: string) =>
   `Only ${client} may do that while the setting “${setting}” is on.`;
+export const timeOut = 'Time out';

@@ -50,3 +50,5 @@ export const writeYourOwn = 'Write your own sentence and notes (M)';
 export const manyRuns = 'Many runs';
 export const takeOver = 'Play by hand';
 export const manyRunsNotNow = 'Many runs cannot be shown during a question, a task, or play by hand.';
+export const oneMessage = 'One message';
+export const oneMessageHint = 'Go to the next message that arrives or is lost';

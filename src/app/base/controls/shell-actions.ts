@@ -11,9 +11,17 @@ export interface ShellActions {
   readonly copyLink: () => void;
   /** Saves the file of "Export all", which has the work of all pages. */
   readonly saveAll: () => void;
+  /** Holds the run for play by hand, or lets it run again. */
+  readonly playByHand: () => void;
   /** Opens files on the page that suits their content. */
   readonly openFiles: (files: readonly File[], expected: ExpectedFile) => void;
 }
 
 /** Outside the shell, such as in the window of the speaker's notes, they do nothing. */
-export const Shell = createContext<ShellActions>({ tell() {}, copyLink() {}, saveAll() {}, openFiles() {} });
+export const Shell = createContext<ShellActions>({
+  tell() {},
+  copyLink() {},
+  saveAll() {},
+  playByHand() {},
+  openFiles() {},
+});

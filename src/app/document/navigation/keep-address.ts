@@ -38,7 +38,9 @@ export function keepAddress(): () => void {
     const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
     noteEdits(session.getState());
     if (edited && unsaved.size > 0) void keepRuns();
-    const isMoved = (['window', 'isTrueTime', 'selection'] as const).some((key) => now[key] !== before[key]);
+    const isMoved = (['window', 'isTrueTime', 'selection', 'isPausedByUser'] as const).some(
+      (key) => now[key] !== before[key],
+    );
     // Opening another run pauses too.
     const isPaused = before.playing && !now.playing && now.opening === before.opening;
     if (edited || isPaused || (isMoved && !now.playing)) writeSoon();

@@ -58,6 +58,8 @@ export function shownPairs(): LinkView {
 export interface Entry {
   readonly run: string;
   readonly at: TrueTime;
+  /** The user had paused there, so a reload keeps that pause. */
+  readonly isPaused?: boolean;
   /** The figure that was chosen, or the editor. */
   readonly view: string | undefined;
   readonly pane?: Pane | undefined;
@@ -71,7 +73,9 @@ export function currentEntry(): Entry | null {
   const { savedId } = getOpen();
   if (savedId === undefined) return null;
   const { tab, figure, pane } = useUi.getState();
-  return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure, pane };
+  const { cursor, isPausedByUser } = session.getState();
+  const view = tab === 'code' ? tab : figure;
+  return { run: savedId, at: Math.round(cursor), view, pane, ...(isPausedByUser && { isPaused: true }) };
 }
 
 /** Makes the address share the run that is shown. Does nothing on a page without a run. */

@@ -13,10 +13,17 @@ const PLACE: StoredFormat = { key: 'lightcone.place', version: 1 };
 
 /** The state that the address does not hold. `notice` is shown after the reload. */
 export function place(notice?: string) {
-  const { cursor, playing } = session.getState();
+  const { cursor, playing, isPausedByUser } = session.getState();
   const { dialog, tab, question, pane, figure, statechartOf } = useUi.getState();
   const ui = { dialog, tab, question, pane, figure, statechartOf };
-  return { cursor, playing, ui, presenting: { ...usePresenting.getState(), on: getOpen().isPresenting }, notice };
+  return {
+    cursor,
+    playing,
+    isPausedByUser,
+    ui,
+    presenting: { ...usePresenting.getState(), on: getOpen().isPresenting },
+    notice,
+  };
 }
 
 export type Place = ReturnType<typeof place>;
@@ -41,5 +48,6 @@ export function restorePlace(): void {
   if (dialog === 'explore' || dialog === 'goal') openQuestion(dialog === 'goal' ? dialog : undefined);
   session.stop(cursor);
   if (playing) session.play();
+  else if (stored.isPausedByUser) session.pause();
   if (notice !== undefined) session.tell(notice);
 }

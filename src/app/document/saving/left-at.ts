@@ -4,7 +4,7 @@ import { keep, keptJson, PLACE_PREFIX } from '../../base/browser/storage.ts';
 import { currentEntry, type Entry, shownPairs } from '../open/current-run.ts';
 import { getOpen, showsRun } from '../open/open.ts';
 
-type LeftAt = Partial<Pick<Entry, 'at' | 'view' | 'pane'>> & { readonly link: LinkView };
+type LeftAt = Partial<Pick<Entry, 'at' | 'isPaused' | 'view' | 'pane'>> & { readonly link: LinkView };
 
 export function keepPlace(): void {
   const entry = currentEntry();

@@ -11,8 +11,8 @@ import { session } from './session.ts';
 
 /** The time at which an edit at the playhead takes effect, in µs. */
 export function now(): TrueTime {
-  const { simulation, cursor, isHeld } = session.getState();
-  return isHeld ? lastMoveAt(simulation.scenario, cursor) + STEP : editMoment(simulation, cursor);
+  const { simulation, cursor, isHeld, isPausedByUser } = session.getState();
+  return isHeld ? lastMoveAt(simulation.scenario, cursor) + STEP : editMoment(simulation, cursor, isPausedByUser);
 }
 
 /**

@@ -3,6 +3,7 @@
 import * as strings from '#strings/moments.ts';
 import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
+import { stepMessage } from '../../../store/message-steps.ts';
 import { seekKeyMoment, seekMoment, stepMoment } from '../../../store/stepping.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { staticPageAge } from '../../base/browser/static-page.ts';
@@ -39,6 +40,10 @@ export function openAtMoment(number: number, shows?: Micros): void {
 
 export function goToMoment(direction: 1 | -1, span?: TimeSpan): void {
   void schedule(stepMoment(session, direction, { plays: allowsMotion(), span }), { priority: 'high' });
+}
+
+export function goToMessage(span?: TimeSpan): void {
+  void schedule(stepMessage(session, span), { priority: 'high' });
 }
 
 /** At the end of `span`, playing starts again from its beginning. */

@@ -15,5 +15,5 @@ export function pressAction(action: ControlAction): void {
   if (!found.ok) return session.tell(found.error);
   const { edit, label, note, awaits } = found.value;
   // A fault that waits has only its condition to be named by.
-  editAt(point.at, edit, awaits ? titleOfAction(simulation, action) : label, { says: note, resumes: true });
+  editAt(point.at, edit, awaits ? titleOfAction(simulation, action) : label, { says: note });
 }

@@ -15,7 +15,7 @@ import { closePopover, expandPopover, retargetPopover, useUi } from '../../docum
 import { useNames } from '../../document/session/use-names.ts';
 import { ProcessWait } from '../effects/process-wait.tsx';
 import { MarkButtons } from '../marks/mark-buttons.tsx';
-import { processFaults, processRequests } from '../offers/process-menu.ts';
+import { firstOffers, processFaults, processRequests } from '../offers/process-menu.ts';
 import { rareFaultOffers, usualFaultOffers } from '../offers/target-offers.ts';
 import { ActionRow } from './action-row.tsx';
 import { ClientRequest } from './client-request.tsx';
@@ -32,7 +32,7 @@ const WORDS = [
 
 export function ProcessRow({ process }: { readonly process: ProcessId }) {
   const { state } = useOpenedState(process);
-  const offers = useOffers((point) => (state ? usualFaultOffers(point, state) : []));
+  const offers = useOffers((point) => (state ? (isLive() ? firstOffers : usualFaultOffers)(point, state) : []));
   const clock = { title: strings.clock, obstacle: isLive() ? undefined : strings.notForPrograms, press: showClock };
   return <ActionRow actions={[...offers, clock]} words={WORDS} name={strings.actionsOf(process)} />;
 }
@@ -118,7 +118,7 @@ function Requests({ state }: { readonly state: ProcessState }) {
 }
 
 function Faults({ state, hadRow }: { readonly state: ProcessState; readonly hadRow: boolean }) {
-  const usual = useOffers((point) => (hadRow ? [] : usualFaultOffers(point, state)));
+  const usual = useOffers((point) => (hadRow ? [] : (isLive() ? firstOffers : usualFaultOffers)(point, state)));
   const rare = useOffers((point) => (isLive() ? processFaults : rareFaultOffers)(point, state));
   return (
     <>

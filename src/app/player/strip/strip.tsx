@@ -1,7 +1,7 @@
 /** The overview below every view: the leaders, the moments and the fault track on one axis, and the controls. */
 
-import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
-import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
+import { ChevronLeft, ChevronRight, Hand, Mail, SkipBack } from 'lucide-react';
+import { type ComponentType, type ReactNode, useContext, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import { currentChapter } from '../../../store/chapter.ts';
@@ -11,11 +11,14 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSize } from '../../../views/ui/use-size.ts';
+import { EMBEDDED } from '../../base/browser/embed.ts';
 import { IconButton } from '../../base/controls/button.tsx';
 import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
 import { PlayButton } from '../../base/controls/play-button.tsx';
+import { Shell } from '../../base/controls/shell-actions.ts';
 import { TimeText } from '../../base/controls/time-text.tsx';
-import { goToMoment, togglePlaying } from '../../document/session/playing.ts';
+import { showsRun, useOpen } from '../../document/open/open.ts';
+import { goToMessage, goToMoment, togglePlaying } from '../../document/session/playing.ts';
 import {
   playhead,
   session,
@@ -88,6 +91,7 @@ export function Strip(props: PlacedStripProps) {
             }}
           />
           {onStep && <Steps onStep={onStep} />}
+          {ownStep === undefined && <MessageSteps span={span} />}
         </div>
         <div className={styles.status}>
           {onStep && (
@@ -123,6 +127,37 @@ function Steps({ onStep }: { readonly onStep: (direction: 1 | -1) => void }) {
         <span>{strings.next}</span>
         <ChevronRight size={17} aria-hidden="true" />
       </button>
+    </>
+  );
+}
+
+function MessageSteps({ span }: Pick<StripProps, 'span'>) {
+  const isHeld = useIsHeld();
+  const { playByHand } = useContext(Shell);
+  const canTakeOver = useOpen((open) => showsRun(open) && open.lesson === undefined) && !EMBEDDED;
+  return (
+    <>
+      <button
+        type="button"
+        className={classes(controls.button, styles.step, styles.message)}
+        aria-label={strings.oneMessage}
+        title={strings.oneMessageHint}
+        onClick={() => goToMessage(span)}
+      >
+        <Mail size={15} aria-hidden="true" />
+        <span>{strings.oneMessage}</span>
+      </button>
+      {canTakeOver && (
+        <IconButton
+          Icon={Hand}
+          size={15}
+          name={strings.takeOver}
+          isTitled
+          aria-pressed={isHeld}
+          className={classes(styles.again, styles.byHand)}
+          onClick={playByHand}
+        />
+      )}
     </>
   );
 }

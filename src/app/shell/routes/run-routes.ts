@@ -55,8 +55,9 @@ export async function savedRunRoute(
     kept.value();
     leavePlot();
     if (entry.page === undefined) useUi.setState({ pane: openingPane() });
-    const { view, pane, link } =
+    const { view, pane, link, isPaused } =
       entry.run === undefined ? placeOf(getOpen().savedId ?? '') : { ...entry, link: splitView(hash).view };
+    if (isPaused) session.pause();
     if (view) showView(view);
     if (pane) useUi.setState({ pane });
     showLinkView(link);

@@ -7,7 +7,7 @@ import { canMark, editSentence } from '../../document/open/marking.ts';
 import { currentPage, getOpen, showsRun } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
-import { goToMoment, togglePlaying } from '../../document/session/playing.ts';
+import { goToMessage, goToMoment, togglePlaying } from '../../document/session/playing.ts';
 import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
 import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
@@ -32,6 +32,7 @@ export const commands: readonly Command[] = [
   { id: 'previous', group: 'playback', keys: ['ArrowLeft', ','], run: () => stepEvent(session, -1) },
   { id: 'next-moment', group: 'playback', keys: ['PageDown'], run: () => goToMoment(1) },
   { id: 'previous-moment', group: 'playback', keys: ['PageUp'], run: () => goToMoment(-1) },
+  { id: 'one-message', group: 'playback', keys: ['o'], run: () => goToMessage() },
   { id: 'later', group: 'playback', keys: ['Shift+ArrowRight'], run: () => stepBy(session, STEP) },
   { id: 'earlier', group: 'playback', keys: ['Shift+ArrowLeft'], run: () => stepBy(session, -STEP) },
   { id: 'start', group: 'playback', keys: ['Home'], run: () => session.seek(0) },
