@@ -14,8 +14,8 @@ interface StepKind {
   readonly isReplaced?: boolean | undefined;
   /** The index of the thing to try that the step has applied or taken back. */
   readonly tried?: number | undefined;
-  /** For a fault or a request that was pressed: the playhead before the press and after it. */
-  readonly pressed?: { readonly before: TrueTime; readonly after: TrueTime } | undefined;
+  /** For a fault or a request that was pressed: the playhead before the press and after it, and whether it hid its result. */
+  readonly pressed?: { readonly before: TrueTime; readonly after: TrueTime; readonly hides: boolean } | undefined;
   /** It was made in a presentation. Only such steps can be undone there. */
   readonly isPresented?: boolean | undefined;
 }

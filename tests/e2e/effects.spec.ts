@@ -28,12 +28,12 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await expect(page.getByRole('dialog').getByTestId('effect-row').first()).toContainText('Now:');
   await expectClean(page);
   await page.keyboard.press('Escape');
-  const before = await time(page);
   await page.keyboard.press('Control+z');
   await expect(page.locator('[data-fault]')).toHaveCount(0);
-  await expect.poll(() => time(page)).toBe(before);
+  // Undo returns to the time of the press.
+  await expect.poll(() => time(page)).toBe(10);
   await button('Play').click();
-  await expect.poll(() => time(page)).toBeGreaterThan(before);
+  await expect.poll(() => time(page)).toBeGreaterThan(10);
 });
 
 test('Restart ends the clip of the crash', async ({ page }) => {

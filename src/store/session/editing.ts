@@ -17,6 +17,7 @@ import { isAtLimit, plannedRun } from '../live.ts';
 import { type Notice, nextNotice } from '../notice.ts';
 import { refusalText } from '../refusal.ts';
 import { afterEdit, type StepOptions } from '../undo.ts';
+import { mayHide } from './hidden-result.ts';
 import { seek } from './moving.ts';
 import { begun, computeEagerly, NOTHING_SELECTED, openedAt, type Subject } from './opening.ts';
 import { type Change, type SessionData, shownRun } from './state.ts';
@@ -88,7 +89,9 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
     : computeEagerly(state, rewound, Math.max(cursor, shownWindow(state).to));
   // In a comparison the old run shows what was replaced, so the notice need not.
   const replacedFrom = reference === undefined && same < base.reached ? same + 1 : undefined;
-  const pressed = isActing(state, event) ? { before: cursor, after: timeAfter(state, event) } : undefined;
+  const pressed = isActing(state, event)
+    ? { before: cursor, after: timeAfter(state, event), hides: mayHide({ ...state, simulation }) }
+    : undefined;
   const edited: Change = {
     simulation,
     draft: undefined,

@@ -21,9 +21,8 @@ function canBeGuessed({ scenario, protocol }: Simulation): boolean {
 }
 
 /** A scenario does not say which of its lines were pressed, but Undo and the link that opened it do. */
-export function hasPress({ wasOpenedWithPress, past, lineage, simulation }: Omit<SessionData, 'cursor'>): boolean {
-  const isPressed = past.some((step) => step.pressed !== undefined && rootOf(step.lineage) === rootOf(lineage));
-  return wasOpenedWithPress || (isPressed && canBeGuessed(simulation));
+export function hasPress({ wasOpenedWithPress, past, lineage }: Omit<SessionData, 'cursor'>): boolean {
+  return wasOpenedWithPress || past.some((step) => step.pressed?.hides && rootOf(step.lineage) === rootOf(lineage));
 }
 
 /** The run may not have its new length yet, so the playhead must move first. */
