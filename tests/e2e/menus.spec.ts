@@ -63,13 +63,14 @@ for (const [locale, width, height] of [
         };
         const processes = page.locator('[data-figure] [data-process]');
         const { places } = await rowAt(processes.last());
-        expect(places).toHaveLength(5);
-        await expectPanelOf(actions.nth(3));
-        await rowAt(processes.first());
+        expect(places.length).toBeGreaterThanOrEqual(5);
+        await expectPanelOf(actions.nth(-2));
+        const server = await rowAt(processes.first());
         await actions.first().click();
         await known(page);
         const crashed = await rowAt(processes.first());
-        expect(crashed.places).toEqual(places);
+        expect(crashed.places).toEqual(server.places);
+        expect(crashed.places.slice(0, 4)).toEqual(places.slice(0, 4));
         expect(overlaps(crashed.row, await processes.first().boundingBox())).toBe(false);
         await expectPanelOf(actions.last());
         await rowAt(page.locator('[data-fault]').last());

@@ -102,9 +102,9 @@ describe('links and files', () => {
   ])('%s.link opens at 1 s, with the rest hidden', async (name, question, title) => {
     await page.visit(link(name));
     const { cursor, isResultHidden, simulation } = page.session.getState();
-    const { useLinkQuestion } = await import('../../src/app/document/session/link-question.ts');
+    const { useLinkWords } = await import('../../src/app/document/session/link-question.ts');
     expect([cursor, isResultHidden, simulation.scenario.title]).toEqual([1_000_000, true, title]);
-    expect(useLinkQuestion.getState().question).toBe(question);
+    expect(useLinkWords.getState().question).toBe(question);
   });
 
   it('Kafka loses a record only if its brokers do not flush', () => {
@@ -131,10 +131,9 @@ describe('lessons', () => {
     page = await openPage();
     await page.visit(link(name));
     const lessons = await import('../../src/app/tools/lessons/lessons.ts');
-    const { advance } = await import('../../src/core/sim/engine/simulation.ts');
     const answer = (given: string) => {
       lessons.answer(given);
-      page.session.setState(({ simulation }) => ({ simulation: advance(simulation, simulation.scenario.duration) }));
+      while (page.session.getState().simulation.status === 'running') page.session.compute(Infinity, 1000);
       return page.lesson().answering;
     };
     return { ...lessons, answer };

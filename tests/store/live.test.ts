@@ -103,12 +103,11 @@ describe('an edit past the end', () => {
     expect(past.map(({ scenario }) => scenario.duration)).toEqual([1_000_000]);
   });
 
-  it('is undone without moving the playhead', () => {
-    const { session, compute } = crashed();
-    const { cursor } = session.getState();
+  it('is undone at the time of its press', () => {
+    const { session, compute, at } = crashed();
     session.undo();
     compute();
-    expect(session.getState().cursor).toBe(cursor);
+    expect(session.getState().cursor).toBeCloseTo(at, -1);
     expect(plannedRun(session.getState()).scenario).toMatchObject({ duration: 1_000_000, faults: [] });
     expect(currentChapter(session.getState())).toBeDefined();
   });

@@ -149,3 +149,4 @@ export const changesTheJumpAt = (time: string) => `This changes the jump at ${ti
 export const onlyOneMaySend = (client: string, setting: string) =>
   `Only ${client} may do that while the setting “${setting}” is on.`;
 export const timeOut = 'Time out';
+export const noTimeout = (process: string) => `${process} is not waiting for a timeout.`;

@@ -1,11 +1,13 @@
 /** What the panel of a process offers. */
-import { timeOut } from '#strings/popover.ts';
+import { noTimeout, timeOut } from '#strings/popover.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
+import { withNames } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
 import { adminOffers, requestOffers } from './request-offers.ts';
 import { serverRequestOffers } from './server-request-offers.ts';
 import { sideOffers } from './side-offers.ts';
-import { promptOffers, rareFaultOffers, timerOffers, usualFaultOffers } from './target-offers.ts';
+import { ownTimers, promptOffers, rareFaultOffers, timerOffers, usualFaultOffers } from './target-offers.ts';
 
 /** What the process can be asked to do. It comes first in the panel. */
 export function processRequests(point: EditPoint, state: ProcessState): readonly Offer[] {
@@ -25,12 +27,21 @@ export function processFaults(point: EditPoint, state: ProcessState): readonly O
   return [...rareFaultOffers(point, state), ...sideOffers(point, state.id), ...timers.filter((one) => one !== inRow)];
 }
 
-/** What a process offers first: the usual faults, and a server's timeout if one is running. */
+const TIMEOUT = /timeout/i;
+
+/** What a process offers first: the usual faults, and a server's timeout. That keeps its place while none runs. */
 export function firstOffers(point: EditPoint, state: ProcessState): readonly Offer[] {
-  const timeout = timeoutAmong(timerOffers(point, state), state);
-  return [...usualFaultOffers(point, state), ...(timeout ? [{ ...timeout, title: timeOut }] : [])];
+  const usual = usualFaultOffers(point, state);
+  if (state.client || !ownTimers(point, state).some((name) => TIMEOUT.test(name))) return usual;
+  const running = timeoutAmong(timerOffers(point, state), state);
+  const none = {
+    label: timeOut,
+    edit: (scenario: Scenario) => scenario,
+    obstacle: noTimeout(withNames(point, state.id)),
+  };
+  return [...usual, { ...(running ?? none), title: timeOut }];
 }
 
 function timeoutAmong(timers: readonly Offer[], { client }: ProcessState): Offer | undefined {
-  return timers.find(({ fault }) => !client && fault?.kind === 'trigger' && /timeout/i.test(fault.timer));
+  return timers.find(({ fault }) => !client && fault?.kind === 'trigger' && TIMEOUT.test(fault.timer));
 }

@@ -84,12 +84,16 @@ export function promptOffers(point: EditPoint, { id: process, client }: ProcessS
   );
 }
 
-export function timerOffers(point: EditPoint, { id: process, client, timers }: ProcessState): readonly Offer[] {
+/** The transport has timers too, which no fault can fire. */
+export function ownTimers({ protocol }: EditPoint, { id, client }: ProcessState): readonly string[] {
+  return [...new Set([...protocol.timers.map(({ name }) => name), ...delaysOf(machineFor(protocol, id, client))])];
+}
+
+export function timerOffers(point: EditPoint, state: ProcessState): readonly Offer[] {
+  const { id: process, timers } = state;
   const running = point.world.processes.find(({ id }) => id === process)?.timers ?? [];
   const { protocol } = point;
-  // The transport has timers too, which no fault can fire.
-  const own = new Set([...protocol.timers.map(({ name }) => name), ...delaysOf(machineFor(protocol, process, client))]);
-  return [...own]
+  return ownTimers(point, state)
     .filter((timer) => timers.some(({ name }) => name === timer))
     .map((timer) => {
       const title = protocol.timers.find(({ name }) => name === timer)?.title ?? timer;

@@ -59,7 +59,6 @@ it('a press hides its result until the last moment, and going back does not hide
 it.each([
   ['a setting', () => page.session.edit((scenario) => ({ ...scenario, seed: 3 }), 'Seed')],
   ['a drag', () => page.session.edit((scenario) => ({ ...scenario, faults: [] }), 'Drag', { settled: false })],
-  ['Undo', () => page.session.undo()],
   ['Compare', () => page.session.fork()],
   ['Share', () => page.openDialog('share')],
 ])('%s shows the result at once', (_name, change) => {
@@ -67,6 +66,12 @@ it.each([
   change();
   page.openDialog(undefined);
   expect(page.currentVeil()).toBeUndefined();
+});
+
+it('Undo of a press shows no future', () => {
+  crashLeader();
+  page.session.undo();
+  expect(page.currentVeil()).toBe('result');
 });
 
 it('an opened run hides its result if it has a fault of the user’s own, and a moment is still to come', () => {
