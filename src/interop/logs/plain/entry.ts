@@ -87,6 +87,8 @@ export function wordsOf(line: Line, time: Span | undefined): string {
       .replace(REST_OF_HEADER, '')
       .replace(THREAD, '')
       .replace(SPRING, '')
+      // In a table, a separator follows the time.
+      .replace(/^[,;]/, '')
       .trim() || line.text.trim()
   );
 }

@@ -149,6 +149,7 @@ describe('several files', () => {
     ['a field', peers((time, backlog) => `${time} backlog=${backlog} sends`)],
   ])('are the processes of one run, although %s has small numbers', (_, files) => {
     expect(hostsOf(files)).toEqual(['p0 p1']);
+    expect(entriesOf(readFiles(files)).at(-1).words).toMatch(/^\w/);
   });
 
   it('are separate runs if such numbers come at different times, or their heading names a process', () => {
