@@ -32,7 +32,7 @@ it.each([
     'allowed',
     /4 of 6 writes got no answer.*No acknowledged write is lost/,
   ],
-  ['dvv/answer-lost', '', 'allowed', /gives up on x=first.* The answer was lost/],
+  ['dvv/answer-lost', '', 'allowed', /gives up on x=first.* The answer from Replica 1 was lost/],
   ['lww/last-write-lost', '@604ms partition S1,S2/S3', 'allowed', /but not all. Replica 3 is cut off/],
   ['lww/last-write-lost', '@1.5s wipe S1', 'allowed', /x=3 was accepted and is lost/],
   ['consistent-hashing/add-a-server', '@10ms crash M1', 'allowed', /not complete. Controller is down/],

@@ -110,7 +110,7 @@ title "A server outside the chain still answers reads"
 @2.43s isolate C2
 @1.785s cut M1->S2
 break no-lease`,
-    /read of Client 2 must wait. Server 3 waits for Server 2/,
+    /read of Client 2 must wait for a retry, because Server 3 ignores it. Server 3 waits for Server 2/,
     /Client 2 is cut off from Server 3/,
   ],
   [
@@ -120,7 +120,7 @@ break no-lease`,
 @1.2s cut S1-K1
 @4.4s skew S1 by=-500ms
 @2.94s partition K1,S1,R1/S2`,
-    /skips this update. Client 2 is cut off from Resource/,
+    /skips this update. A message from Client 2 to Resource was lost on a cut link/,
     /Lease store. The store had to wait/,
   ],
   [
@@ -130,7 +130,7 @@ set maxTries=2
 @100ms C1 write x=1
 @0s drop C1-S1.1
 @200ms crash S1`,
-    /retries x=1. The request was lost/,
+    /retries x=1. Its request to \w+ ?1 was lost\./,
     /retries x=1. \w+ ?1 is down/,
   ],
 ])('tells %s', (_, scenario, right, wrong) => {

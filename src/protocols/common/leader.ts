@@ -5,6 +5,7 @@ import { joined } from '../../core/base/words.ts';
 import {
   inReach,
   isCut,
+  type Occasion,
   operationText,
   type ProcessId,
   type RunSoFar,
@@ -14,6 +15,7 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
+import { type Reason, whySilent, whyUnanswered } from '../../story/why/holdup.ts';
 import { type Instant, outageJobs } from './outages.ts';
 import { currentOperation } from './retries.ts';
 
@@ -88,6 +90,14 @@ export function oldLeaderOf(cluster: Cluster, client: ProcessId): (Wait & { read
   const via = reached.find((id) => roleIn(world, id) === 'leader');
   const lack = via && lackOfMajority(cluster, via);
   return via && lack ? { ...lack, text: joined([strings.oldLeaderIsStuck(via), lack.text]), via } : undefined;
+}
+
+/** Why an election timer has run out: the candidate's own requests got no answer, or the last leader is not heard. */
+export function whyNoLeader(at: Occasion, leader: ProcessId | undefined): Reason | undefined {
+  const { who, past, event } = at;
+  const setter = past.cause(Math.max(0, past.cause(event.id)));
+  const isRepeat = setter >= 0 && past.kind(setter) === 'timer';
+  return (isRepeat ? whyUnanswered(at) : undefined) ?? whySilent(at, leader && leader !== who ? [leader] : []);
 }
 
 /** `groupsAt` and the `steps` that it reads are needed where the voters change. */

@@ -10,9 +10,9 @@ import {
   operationText,
   type ProcessId,
   type Telling,
-  tellObstacles,
   type World,
 } from '../../core/sim/define.ts';
+import { whyUnanswered } from '../../story/why/holdup.ts';
 
 export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
   // The callers' protocols have no other kind of client.
@@ -24,29 +24,20 @@ export function currentOperation(world: World, process: ProcessId): OperationInp
   return clientIn(world, process)?.current ?? undefined;
 }
 
-export function tellRetry({ event, who: process, world, past }: Occasion): Telling | undefined {
+export function tellRetry(at: Occasion): Telling | undefined {
+  const { event, who, world, past } = at;
   const { cause } = event;
   if (event.kind === 'step' && event.name === 'give-up')
-    return { text: fromTrace(asSentence(tellGiveUp(process))), title: strings.titleGivesUp(process) };
+    return withReason(at, { text: fromTrace(asSentence(tellGiveUp(who))), title: strings.titleGivesUp(who) });
   if (event.kind !== 'send' || cause === undefined || past.word(cause) !== 'requestTimeout') return undefined;
-  const operation = currentOperation(world(), process);
+  const operation = currentOperation(world(), who);
   // After giving up, the send belongs to the next operation.
-  return operation && past.steps('give-up', cause).length === 0
-    ? {
-        text: strings.retries(process, operationText(operation)),
-        title: strings.titleRetries(process),
-        weight: 'detail',
-      }
-    : undefined;
+  if (operation === undefined || past.steps('give-up', cause).length > 0) return undefined;
+  const text = strings.retries(who, operationText(operation));
+  return withReason(at, { text, title: strings.titleRetries(who), weight: 'detail' });
 }
 
-/** Adds what is wrong with the process that the client had asked. */
-export function tellRetryWithCause(at: Occasion): Telling | undefined {
-  const { who, event, past, world } = at;
-  const retry = tellRetry(at);
-  if (retry === undefined || event.kind !== 'send') return retry;
-  let send = event.id - 1;
-  while (send >= 0 && (past.kind(send) !== 'send' || past.lane(send) !== past.lane(event.id))) send -= 1;
-  const asked = send < 0 ? [] : [past.lanes[past.to(send)] ?? ''];
-  return { ...retry, text: joined([retry.text, tellObstacles(world(), who, asked)]) };
+function withReason(at: Occasion, telling: Telling): Telling {
+  const reason = whyUnanswered(at);
+  return { ...telling, ...reason, text: joined([telling.text, reason?.why]) };
 }

@@ -5,12 +5,12 @@ import { joined } from '../../core/base/words.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { operationText } from '../../core/model/trace/operation-text.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
-import type { EventId, OperationInput } from '../../core/model/trace/trace-event.ts';
+import type { OperationInput } from '../../core/model/trace/trace-event.ts';
 import { tellObstacles } from '../../core/sim/define/obstacles.ts';
 import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
 import type { Wait } from '../../core/sim/protocol/work.ts';
 import type { World } from '../../core/sim/world.ts';
-import { hasStoppedSince, timedWait, withFeltCuts } from './held-up.ts';
+import { whyUnanswered } from '../../story/why/holdup.ts';
 import { clientIn } from './retries.ts';
 
 /** A client's open operation. */
@@ -19,8 +19,6 @@ export interface Call {
   readonly operation: OperationInput;
   /** The server that it asked last, if any. */
   readonly server: ProcessId | undefined;
-  /** A sentence if that request or its answer was lost, and else empty. */
-  readonly loss: string;
 }
 
 interface ClientWords {
@@ -28,7 +26,6 @@ interface ClientWords {
   readonly isServer?: (process: ProcessId) => boolean;
   /** The object of "retries". */
   readonly name?: (operation: OperationInput) => Words;
-  readonly retryTitle?: (operation: OperationInput) => string;
   /** What keeps the call from an answer now. By default, that its server is down or out of reach. */
   readonly hindrance?: (call: Call, world: World) => Words;
   /** Why no server can take the operation. It says more than the state of the one that a client happens to try. */
@@ -43,8 +40,7 @@ interface ClientTeller {
 const NO_MESSAGES = { chain: 0, effects: false };
 
 export function storeClients({
-  isServer,
-  retryTitle,
+  isServer = () => true,
   outage,
   name = nameOf,
   hindrance = tellUnreachable,
@@ -57,25 +53,23 @@ export function storeClients({
       const call = lastCall(past, who, isServer);
       if (call === undefined) return undefined;
       const { client, operation, server } = call;
-      const wait = timedWait(at);
-      const world = withFeltCuts(at.world(), wait);
+      const reason = whyUnanswered(at, { peers: server === undefined ? [] : past.lanes.filter(isServer) });
       if (givesUp) {
         const doubt = operation.op !== 'read' && 'It does not know whether the operation took effect.';
-        const text = joined([
-          say`${client} <fault>gives up</fault> on ${name(operation)}.`,
-          doubt,
-          call.loss || tellUnreachable(call, world),
-        ]);
-        return { text, title: `${client} gives up`, weight: 'key', focus: NO_MESSAGES };
+        const text = joined([say`${client} <fault>gives up</fault> on ${name(operation)}.`, doubt, reason?.why]);
+        return { ...reason, text, title: `${client} gives up`, weight: 'key', focus: NO_MESSAGES };
       }
+      const world = at.world();
       const state = clientIn(world, client);
       if (!state?.current || state.tries < 2) return undefined;
-      const why = server && hasStoppedSince(world, client, server, wait) ? '' : hindrance(call, world);
+      const isAway = tellUnreachable(call, world) !== '';
+      const why = reason?.why ?? (isAway ? undefined : hindrance(call, world));
       return {
-        text: joined([say`${client} <fault>times out</fault> and retries ${name(operation)}.`, why || call.loss]),
-        title: retryTitle?.(operation) ?? `${client} retries`,
+        ...reason,
+        text: joined([say`${client} <fault>times out</fault> and retries ${name(operation)}.`, why]),
+        title: `${client} retries`,
         // The fault's own sentence has said that a server is out of reach.
-        weight: why !== '' && areSameWords(why, tellUnreachable(call, world)) ? 'detail' : 'turn',
+        weight: isAway && reason ? 'detail' : 'turn',
         focus: { chain: 0 },
       };
     },
@@ -86,9 +80,7 @@ export function storeClients({
       const what = say`${call.server === undefined ? 'an answer to' : say`${call.server} to answer`} ${name(call.operation)}`;
       // A reason of the protocol's own leaves no room for the request in an outcome.
       return {
-        text: areSameWords(why, tellUnreachable(call, world))
-          ? joined([say`${process} waits for ${what}.`, why || call.loss])
-          : why,
+        text: areSameWords(why, tellUnreachable(call, world)) ? joined([say`${process} waits for ${what}.`, why]) : why,
       };
     },
   };
@@ -103,27 +95,14 @@ function nameOf(operation: OperationInput): Words {
   return operation.op === 'read' ? say`its read of ${operation.key}` : operationText(operation);
 }
 
-function lastCall(trace: Trace, client: ProcessId, isServer: ClientWords['isServer'] = () => true): Call | undefined {
+function lastCall(trace: Trace, client: ProcessId, isServer: (process: ProcessId) => boolean): Call | undefined {
   const lane = trace.lanes.indexOf(client);
   let server: ProcessId | undefined;
-  let loss = '';
   for (let id = trace.length - 1; id >= 0; id -= 1) {
     if (trace.lane(id) !== lane) continue;
-    if (trace.kind(id) === 'invoke') return { client, server, loss, operation: trace.asked(trace.subject(id)) };
+    if (trace.kind(id) === 'invoke') return { client, server, operation: trace.asked(trace.subject(id)) };
     const to = trace.kind(id) === 'send' ? trace.lanes[trace.to(id)] : undefined;
-    if (server !== undefined || to === undefined || !isServer(to)) continue;
-    server = to;
-    loss = tellLoss(trace, id);
+    if (to !== undefined && isServer(to)) server ??= to;
   }
   return undefined;
-}
-
-function tellLoss(trace: Trace, request: EventId): string {
-  for (let id = trace.next('lost', request); id < trace.length; id = trace.next('lost', id + 1)) {
-    const send = trace.cause(id);
-    if (send === request) return 'The request was lost.';
-    const isBack = send > request && trace.to(send) === trace.from(request) && trace.cause(send) > request;
-    if (isBack && trace.cause(trace.cause(send)) === request) return 'The answer was lost.';
-  }
-  return '';
 }

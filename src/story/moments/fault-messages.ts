@@ -6,16 +6,11 @@ import type { Fault } from '../../core/model/scenario.ts';
 import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { fateOf, handlerOf, sendsOf } from '../find-messages.ts';
-import { isRoutine } from '../notable.ts';
 import { originOf } from '../origin.ts';
 import type { Moment } from './moment-type.ts';
 
 /** Its trace ends with the moment. */
 type Past = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
-
-/** A process's last message is looked for among this many events. */
-const LOOK_BACK = 2_000;
 
 /** The messages that the sentence tells as dropped, delayed or duplicated. */
 export function toldHits(past: Past, moment: Moment): readonly EventId[] {
@@ -45,23 +40,4 @@ export function marksOfHits(past: Past, moment: Moment): ReadonlyMap<EventId, st
 
 export function markOf(fault: Fault): string | undefined {
   return fault.kind === 'delay' ? `+${lengthText(fault.by)}` : fault.kind === 'duplicate' ? strings.twice : undefined;
-}
-
-/** Why a process has timed out: its last request, if that was lost, or else the lost reply to it. */
-export function lossBefore(past: Past, { event }: Moment): readonly EventId[] {
-  const { trace } = past;
-  const timer = event === undefined ? -1 : handlerOf(trace, event);
-  if (timer < 0 || trace.kind(timer) !== 'timer') return [];
-  const lane = trace.lane(timer);
-  for (let id = timer - 1; id >= Math.max(0, timer - LOOK_BACK); id -= 1) {
-    if (trace.lane(id) !== lane) continue;
-    if (trace.kind(id) === 'receive' || trace.kind(id) === 'restart') return [];
-    if (trace.kind(id) !== 'send' || isRoutine(past, id)) continue;
-    const end = fateOf(trace, id);
-    const way = end !== undefined && trace.kind(end) === 'receive' ? sendsOf(trace, end) : [id];
-    return way
-      .filter((send) => send === id || trace.to(send) === lane)
-      .filter((send) => trace.kind(fateOf(trace, send) ?? send) === 'lost');
-  }
-  return [];
 }

@@ -6,10 +6,11 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
-import { endsOf, findMessages, hasArrived, sendsOf, triggeringMessage } from '../find-messages.ts';
+import { endsOf, fateOf, findMessages, handlerOf, hasArrived, sendsOf, triggeringMessage } from '../find-messages.ts';
 import { isHidden, type Visibility, visibilityIn } from '../marks/visibility.ts';
 import { isRoutine } from '../notable.ts';
-import { lossBefore, marksOfHits, toldHits } from './fault-messages.ts';
+import { unansweredAt } from '../why/holdup.ts';
+import { marksOfHits, toldHits } from './fault-messages.ts';
 import type { Moment } from './moment.ts';
 
 export interface Focus {
@@ -75,7 +76,7 @@ export function focusOf({ trace: whole, protocol, scenario }: Run, moment: Momen
   const candidates = candidatesOf(past, moment);
   const usual = chooseSteps(trace, spec, candidates);
   const isEmpty = usual.length + candidates.silences.length === 0;
-  const hits = [...toldHits(past, moment), ...(isEmpty ? lossBefore(past, moment) : [])];
+  const hits = [...toldHits(past, moment), ...(isEmpty ? lostBefore(past, moment) : [])];
   const chosen = hits.reduce((all, send) => withStep(all, [send]), usual);
   const steps = visibleSteps(trace, chosen, visibility);
   const numbered = steps.flat();
@@ -233,4 +234,12 @@ function absencesOf(trace: Trace, process: ProcessId | undefined, query: FocusSp
     .flatMap((from) => receivers.map((to) => ({ from, to, words: query.words })))
     .filter(({ from, to }) => from !== to && !links.some((link) => link.from === from && link.to === to));
   return { missing, silences };
+}
+
+/** For a timeout: the request or reply that was lost. */
+function lostBefore(past: Pick<Simulation, 'trace' | 'protocol' | 'scenario'>, { event }: Moment): readonly EventId[] {
+  const { trace } = past;
+  if (event === undefined || trace.kind(Math.max(0, handlerOf(trace, event))) !== 'timer') return [];
+  const { sends = [] } = unansweredAt(past, event, { isOwn: (send) => !isRoutine(past, send) }) ?? {};
+  return sends.filter((send) => trace.kind(fateOf(trace, send) ?? send) === 'lost').slice(-1);
 }

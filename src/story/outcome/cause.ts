@@ -2,23 +2,27 @@
 
 import { areSameWords, asSaid, type Words } from '#say';
 import * as strings from '#strings/work.ts';
+import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
 import type { Fault, TrueTime } from '../../core/model/scenario.ts';
-import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import { tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
 import { extraRun, RUN_WORK } from '../extra-run.ts';
-import { endsOf } from '../find-messages.ts';
+import { endsOf, fateOf } from '../find-messages.ts';
 import { processesIn } from '../moments/labels.ts';
+import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
 import { tellLost } from '../path/message-words.ts';
 import { dated } from '../standing.ts';
+import type { Setback } from '../why/setback.ts';
+import { exchangeOf, setbacksOf } from '../why/waits.ts';
 import { type Entry, plannedAccountOf } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
-import { type MissingMessage, missingMessages } from './missing-messages.ts';
 import { tellHindrance, tellWait } from './tell-account.ts';
 
 /** The earliest job that still waits, or else the earliest that failed. */
@@ -86,11 +90,12 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
   const late = isBlocked || status === 'refused' ? '' : tellLateAnswer(run, { ...job, until });
   if (late !== '' || reason !== undefined) return joined([late, reason]);
 
-  const missing = status === 'refused' ? [] : missingMessages(run, job);
-  const blocked = missing.filter((one) => isStillBlocked(run, one, end));
-  const losses = missing
-    .flatMap(({ loss }) => loss ?? [])
-    .filter((id) => trace.at(id) <= until || trace.word(id) === 'dropped');
+  const setbacks = status === 'refused' ? [] : setbacksOfJob(run, job);
+  const isInForce = (index: number) => isOutageAt(present(run.scenario.faults[index], 'fault'), end);
+  const blocked = setbacks.flatMap(({ send, blames }) => (blames.some(isInForce) ? (send ?? []) : []));
+  const losses = setbacks
+    .flatMap(({ send }) => (send === undefined ? [] : (fateOf(trace, send) ?? [])))
+    .filter((id) => trace.kind(id) === 'lost' && (trace.at(id) <= until || trace.word(id) === 'dropped'));
   const lost = losses.find((id) => endsOf(trace, id).to === process) ?? losses[0];
   const meetsCut = eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'cut' && trace.at(id) >= from);
   const hindrance = (at: TrueTime) => {
@@ -111,7 +116,7 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
 
   const obstacles = tellBlockers(
     run,
-    blocked.filter(({ send }) => stopped(until) === '' || endsOf(trace, send).to !== process),
+    blocked.filter((send) => stopped(until) === '' || endsOf(trace, send).to !== process),
     end,
   );
   if (process && !isWaiting && !areSameWords(stopped(until), stopped(end)))
@@ -123,18 +128,23 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
   return joined([datedWait, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
 }
 
-function isStillBlocked(run: Simulation, { send, loss }: MissingMessage, at: TrueTime): boolean {
-  const world = passingWorld(run, at);
-  const { from, to } = endsOf(run.trace, send);
-  const reason = loss === undefined ? 'paused' : run.trace.word(loss);
-  return reason === 'cut'
-    ? isCut(world, from, to)
-    : world.processes.some(({ id, status }) => id === to && status === reason);
+/** A job that is no operation waits for what was sent when it became due, and at the timers of its process. */
+function setbacksOfJob(run: Simulation, { process, from, until = run.reached, isUnsent }: Job): readonly Setback[] {
+  const trace = run.trace.prefix(run.trace.countAt(until));
+  const first = trace.countAt(from - 1);
+  const lane = trace.lanes.indexOf(process ?? '');
+  const isFirst = (send: EventId) =>
+    !isRoutine(run, send) &&
+    (trace.at(send) === from
+      ? lane < trace.serverCount || trace.from(send) === lane
+      : trace.from(send) === lane && trace.kind(Math.max(0, trace.cause(send))) !== 'receive');
+  const past = { trace, scenario: run.scenario, now: until };
+  return isUnsent ? [] : setbacksOf(past, exchangeOf(trace, first, isFirst), lane, true);
 }
 
 /** The receivers that the first sender of these messages cannot reach. */
-function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: TrueTime): Words {
-  const links = blocked.map(({ send }) => endsOf(run.trace, send));
+function tellBlockers(run: Simulation, blocked: readonly EventId[], at: TrueTime): Words {
+  const links = blocked.map((send) => endsOf(run.trace, send));
   return tellObstacles(
     passingWorld(run, at),
     links[0]?.from,

@@ -5,9 +5,9 @@ import { joined } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
-import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { RunSoFar } from '../../core/sim/define.ts';
 import type { Occasion } from '../../core/sim/protocol/telling.ts';
-import { handlerOf, sendsOf } from '../find-messages.ts';
+import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 import { changesOf, type Past, type Setback, stopOf } from './setback.ts';
 import { exchangeOf, setbacksOf, silenceOf } from './waits.ts';
 
@@ -23,7 +23,7 @@ export interface Holdup {
 const MAX_TRIES = 8;
 
 /** Why the operation had no answer yet at `at`, was retried or has failed. The latest try that met a setback tells. */
-export function holdupOf(run: Simulation, invoke: EventId, at: TrueTime): Holdup | undefined {
+export function holdupOf(run: RunSoFar, invoke: EventId, at: TrueTime): Holdup | undefined {
   const sofar = pastOf(run, run.trace.countAt(at), at);
   const { trace } = sofar;
   const lane = trace.lane(invoke);
@@ -65,55 +65,62 @@ function timeoutBehind(trace: Trace, end: EventId, start: EventId): EventId | un
   return id > start ? id : undefined;
 }
 
-/** The wait that ends with an event. By default it began when the timer was set that has caused the event. */
+/** Spread it into a `Telling`. */
+export interface Reason {
+  readonly why: Words;
+  readonly blames: readonly number[];
+}
+
 export interface Waiting {
-  /** The processes that it has not heard from. By default all. */
+  /** The processes whose answers are missing. Without these or `isOwn`, the requests are those sent with the timer. */
   readonly peers?: readonly ProcessId[] | undefined;
+  /** By default, the event that set the timer. */
   readonly since?: EventId | undefined;
-  /** Tells its requests from the other messages that the process sends. */
+  /** Tells the requests from the other messages that the process sends. */
   readonly isOwn?: ((send: EventId) => boolean) | undefined;
 }
 
-/** Why the messages that the process has sent got no answer. */
-export function whyUnanswered(
-  at: Occasion,
-  { peers, since = timerSetAt(at), isOwn }: Waiting = {},
-): Holdup | undefined {
-  const past = { trace: at.past, scenario: at.scenario, now: at.event.at };
-  const { trace } = past;
-  const lane = trace.lanes.indexOf(at.who);
-  const handler = handlerOf(trace, at.event.id);
-  const isRequest = (send: EventId) =>
-    trace.from(send) === lane &&
-    send < handler &&
-    (peers?.includes(trace.lanes[trace.to(send)] ?? '') ?? true) &&
-    (isOwn?.(send) ?? true);
-  return told(
-    past,
-    lane,
-    setbacksOf(past, exchangeOf(trace.prefix(Math.max(handler, 0)), since, isRequest), lane, true),
-  );
+/** Why the messages of the event's process have got no answer by its timeout. */
+export function whyUnanswered(at: Occasion, waiting: Waiting = {}): Reason | undefined {
+  return asReason(at, unansweredAt({ trace: at.past, scenario: at.scenario }, at.event.id, waiting));
 }
 
-/** Why the process has heard nothing from peers that send time and again. */
+/** The same for any event of a trace. */
+export function unansweredAt(run: RunSoFar, event: EventId, { peers, since, isOwn }: Waiting = {}): Holdup | undefined {
+  const handler = handlerOf(run.trace, event);
+  if (handler < 0) return undefined;
+  const past = pastOf(run, handler + 1);
+  const { trace } = past;
+  const lane = trace.lane(handler);
+  const first = since ?? Math.max(0, trace.cause(handler));
+  const isRequest = (send: EventId) =>
+    trace.from(send) === lane &&
+    (peers?.includes(endsOf(trace, send).to) ?? true) &&
+    (isOwn?.(send) ?? (peers !== undefined || trace.at(send) === trace.at(first)));
+  const exchange = exchangeOf(trace, first, isRequest);
+  return told(past, lane, setbacksOf(past, exchange, lane, true));
+}
+
+/** Why the event's process has heard nothing from peers that send again and again. */
 export function whySilent(
   at: Occasion,
   peers: readonly ProcessId[],
-  since = timerSetAt(at),
   noun: strings.Noun = 'heartbeat',
-): Holdup | undefined {
+): Reason | undefined {
   const past = { trace: at.past, scenario: at.scenario, now: at.event.at };
   const laneOf = (id: ProcessId) => past.trace.lanes.indexOf(id);
-  const setbacks = peers.flatMap((peer) => silenceOf(past, laneOf(at.who), laneOf(peer), since));
-  return told(past, laneOf(at.who), setbacks, true, noun);
+  const setbacks = peers.flatMap((peer) => silenceOf(past, laneOf(at.who), laneOf(peer)));
+  return asReason(at, told(past, laneOf(at.who), setbacks, true, noun));
 }
 
-function timerSetAt({ past, event }: Occasion): EventId {
-  const timer = handlerOf(past, event.id);
-  return timer < 0 ? 0 : Math.max(0, past.cause(timer));
+/** A timer that a fault has fired needs no other cause. */
+function asReason({ past, event }: Occasion, holdup: Holdup | undefined): Reason | undefined {
+  const setter = past.cause(Math.max(0, handlerOf(past, event.id)));
+  const isForced = setter >= 0 && past.kind(setter) === 'fault';
+  return holdup && !isForced ? { why: holdup.text, blames: holdup.blames } : undefined;
 }
 
-function pastOf({ trace, scenario }: Simulation, length: number, now = trace.at(length - 1)): Past {
+function pastOf({ trace, scenario }: RunSoFar, length: number, now = trace.at(length - 1)): Past {
   return { trace: trace.prefix(length), scenario, now };
 }
 

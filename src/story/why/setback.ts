@@ -42,31 +42,33 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   const end = fate === undefined || kind === 'queued' ? now : trace.at(fate);
   const found = (how: Setback['how'], blames: readonly number[]): Setback => ({ how, lane, send, blames });
   const isOn = (links: readonly number[]) => links.includes(trace.subject(send));
-  const hits = (kinds: readonly string[]) =>
-    hitsOn(trace, send).filter((index) => kinds.includes(scenario.faults[index]?.kind ?? ''));
+  // A fault on a message can strike before the time of its line, when `tell` does not see that line yet.
+  const hits = (hit: string) => hitsOn(trace, send).filter((index) => (scenario.faults[index]?.kind ?? hit) === hit);
   const degrades = (part: 'loss' | 'delay') =>
     inForce(past, sentAt, sentAt, (fault) => part in fault && isOn(linksDegradedBy(fault, trace.lanes)));
   const slows = () => inForce(past, 0, end, (fault) => fault.kind === 'slow' && fault.process === trace.lanes[lane]);
   const [before, last] = [-2, -1].map((at) => changesOf(trace, lane, kind === 'queued' ? undefined : fate).at(at));
   if (fate !== undefined && kind === 'lost') {
     const reason = trace.word(fate);
-    const isDown = last !== undefined && trace.kind(last) === 'crash';
-    if (isDown && (reason === 'crashed' || (reason === 'cut' && last < send)))
+    const cuts = inForce(past, sentAt, end, (fault) => isOn(linksCutBy(fault, trace.lanes)));
+    // Where a crash and a cut both stand in the way, the earlier one is the cause.
+    const isFirst = (crash: EventId) => cuts.every((index) => trace.at(crash) <= (scenario.faults[index]?.at ?? 0));
+    if (
+      last !== undefined &&
+      trace.kind(last) === 'crash' &&
+      (reason === 'crashed' || (reason === 'cut' && isFirst(last)))
+    )
       return found('down', faultsBehind(past, last, end));
-    if (reason === 'cut')
-      return found(
-        'cut',
-        inForce(past, sentAt, end, (fault) => isOn(linksCutBy(fault, trace.lanes))),
-      );
+    if (reason === 'cut') return found('cut', cuts);
     if (reason === 'overflow') return found('overflow', slows());
-    return found('lost', reason === 'loss' ? degrades('loss') : hits(['drop']));
+    return found('lost', reason === 'loss' ? degrades('loss') : hits('drop'));
   }
   const [shortest, longest] = scenario.network.delay;
   const pause = last !== undefined && trace.kind(last) === 'resume' && trace.at(last) === end ? before : last;
   if (pause !== undefined && trace.kind(pause) === 'pause' && end - sentAt >= shortest)
     return found('paused', faultsBehind(past, pause, end - 1));
   if (end - sentAt <= longest) return undefined;
-  const delays = [...hits(['delay']), ...degrades('delay')];
+  const delays = [...hits('delay'), ...degrades('delay')];
   if (kind === 'queued') return found('queued', slows());
   return delays.length > 0 ? found('delayed', delays) : undefined;
 }
@@ -87,7 +89,8 @@ function faultsBehind(past: Past, stop: EventId, at: TrueTime): readonly number[
     fault.process === trace.lanes[trace.lane(stop)] &&
     fault.at >= trace.at(stop);
   const holders = inForce(past, at, at, isHolder);
-  return holders.length > 0 ? holders.slice(0, 1) : [trace.subject(trace.cause(stop))];
+  const first = trace.subject(trace.cause(stop));
+  return [holders.includes(first) ? first : (holders[0] ?? first)];
 }
 
 function inForce({ scenario }: Past, from: TrueTime, to: TrueTime, matches: (fault: Fault) => boolean): number[] {

@@ -1,14 +1,17 @@
 /** Follows the messages of a wait to where they got stuck. */
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
-import { handlerOf, triggeringMessage } from '../find-messages.ts';
+import { handlerOf, sendsOf } from '../find-messages.ts';
 import { changesOf, type Past, type Setback, setbackOf, stopOf } from './setback.ts';
 
 /** The messages that some first ones have led to, in the order of sending, with the fate of each. */
 export type Exchange = ReadonlyMap<EventId, EventId | undefined>;
 
-/** A wait is followed for this many events. */
+/** A longer wait, in events, gets no reason. Nor does one with more messages. */
 const MAX_READ = 20_000;
+const MAX_MESSAGES = 500;
+/** This many messages show how often a process sends. */
+const RHYTHM = 8;
 
 /** A later message of the same type on the same link takes the place of one that has not arrived. */
 export function exchangeOf(trace: Trace, first: EventId, isFirst: (send: EventId) => boolean): Exchange {
@@ -35,7 +38,7 @@ export function exchangeOf(trace: Trace, first: EventId, isFirst: (send: EventId
     } else if ((kind === 'lost' || kind === 'queued') && fates.has(cause) && !isArrival(trace, fates.get(cause)))
       fates.set(cause, id);
   }
-  return fates;
+  return fates.size > MAX_MESSAGES ? new Map() : fates;
 }
 
 /** A server may answer its client only after some time. Other timers, such as those of heartbeats, lead nowhere. */
@@ -62,26 +65,27 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
       const isAnswer = trace.to(other) === waiter && handlerOf(trace, other) >= handlerOf(trace, send);
       return trace.word(other) !== trace.word(send) && (isLater || isAnswer);
     });
+  /** No sender on the way to it has gone on. Only the waiting process can do without its own answer. */
   const isNeeded = (send: EventId) => {
-    const latest = [
-      ...new Map(
-        wayTo(send)
-          .toReversed()
-          .map((one) => [trace.from(one), one]),
-      ).values(),
-    ];
-    return !latest.some((one) => (trace.to(send) !== waiter || trace.from(one) === waiter) && isPassed(one));
+    const way = wayTo(send);
+    const latest = way.filter((one) => way.find((other) => trace.from(other) === trace.from(one)) === one);
+    // A single message that has arrived was not done without.
+    const spare = latest.filter((one) => one === send || sendsOf(trace, one).length > 1);
+    return !spare.some((one) => (trace.to(send) !== waiter || trace.from(one) === waiter) && isPassed(one));
   };
   const setbacks: Setback[] = [];
   for (const [send, fate] of exchange) {
     if (fate !== undefined && isArrival(trace, fate)) {
-      // Its receiver stops, and has sent nothing since.
-      const stop = changesOf(trace, trace.to(send)).find((id) => id > fate && trace.kind(id) === 'crash');
-      const hasSent = sentBy.get(trace.to(send))?.some((other) => other > fate);
-      if (stop !== undefined && !hasSent && trace.to(send) !== waiter && isNeeded(send))
-        setbacks.push(stopOf(past, stop, send));
+      const server = trace.to(send);
+      const changes = changesOf(trace, server).filter((id) => id > fate);
+      // After a pause, the process goes on.
+      const stop = changes.find((id) => trace.kind(id) === 'crash' || (isStop(trace, id) && id === changes.at(-1)));
+      const holdsIt = server !== waiter && server < trace.serverCount && !sentBy.get(server)?.some((id) => id > fate);
+      // Without a step, it may have ignored the message.
+      const hasTakenIt = fate + 1 < trace.length && trace.cause(fate + 1) === fate;
+      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send)) setbacks.push(stopOf(past, stop, send));
     } else if (isNeeded(send)) {
-      const own = setbackOf(past, send, fate);
+      const own = isOver && isTooLateAnyway(past, send, fate) ? undefined : setbackOf(past, send, fate);
       if (own === undefined && !isOver) return [];
       const late = own ?? lateness(past, wayTo(send).slice(1), exchange);
       if (late !== undefined) setbacks.push(late);
@@ -90,13 +94,21 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
   return setbacks.map((one) => asStop(past, one, exchange, wayTo));
 }
 
-/** An answer that is lost because its asker has crashed meanwhile is only a symptom of that crash. */
+/** A message to a server that has crashed since it got the request comes too late anyway. */
 function asStop(past: Past, setback: Setback, exchange: Exchange, wayTo: (send?: EventId) => readonly EventId[]) {
   const { trace } = past;
   const request = wayTo(setback.send).findLast((send) => trace.to(send) === setback.lane);
   const arrival = exchange.get(request ?? -1);
-  if (arrival === undefined || !isArrival(trace, arrival) || setback.how !== 'down') return setback;
-  return { ...setback, how: 'crashed' as const, send: request };
+  if (arrival === undefined || !isArrival(trace, arrival)) return setback;
+  const changes = changesOf(trace, setback.lane, exchange.get(setback.send ?? -1));
+  const crash = changes.find((id) => id > arrival && trace.kind(id) === 'crash');
+  return crash === undefined ? setback : stopOf(past, crash, request);
+}
+
+/** A datagram is lost halfway. It is no cause of a timeout that it would not have come in time for. */
+function isTooLateAnyway({ trace, now }: Past, send: EventId, fate: EventId | undefined): boolean {
+  if (fate === undefined || trace.streams || trace.kind(trace.length - 1) !== 'timer') return false;
+  return ['cut', 'dropped', 'loss'].includes(trace.word(fate)) && 2 * trace.at(fate) - trace.at(send) > now;
 }
 
 /** The first of these messages that has arrived late. */
@@ -108,35 +120,42 @@ function lateness(past: Past, sends: readonly EventId[], exchange: Exchange): Se
     .find(Boolean);
 }
 
-/** Why `waiter` has heard nothing from `peer` since an event, although that one sends by itself, time and again. */
-export function silenceOf(past: Past, waiter: number, peer: number, since: EventId): readonly Setback[] {
+/** Why `waiter` hears nothing from `peer`, although that one has been sending again and again. */
+export function silenceOf(past: Past, waiter: number, peer: number): readonly Setback[] {
   const { trace, now, scenario } = past;
   const link = peer * trace.lanes.length + waiter;
-  const sends: EventId[] = [];
-  // Two earlier messages show how often it sends.
-  for (let tick = trace.tickCount(peer); tick > 0 && (sends[2] ?? since) >= since; tick -= 1) {
-    const id = trace.tick(peer, tick);
-    if (trace.length - id > MAX_READ) break;
-    if (trace.kind(id) === 'send' && trace.subject(id) === link) sends.unshift(id);
-  }
-  const heard = triggeringMessage(trace, since);
-  const first = heard !== undefined && trace.subject(heard) === link ? heard + 1 : since;
+  const [heard = -1] = latestOn(trace, waiter, 'receive', link, 1).map((id) => trace.cause(id));
+  const restart = changesOf(trace, waiter).findLast((id) => trace.kind(id) === 'restart') ?? 0;
+  const first = Math.max(heard + 1, restart);
   const exchange = exchangeOf(trace, first, (send) => trace.subject(send) === link);
-  const unheard = [...exchange].filter(([send, fate]) => trace.subject(send) === link && !isArrival(trace, fate));
-  const setbacks = unheard.flatMap(([send, fate]) => setbackOf(past, send, fate) ?? []);
-  const last = sends.at(-1) ?? -1;
-  const stop = changesOf(trace, peer).findLast((id) => id > last && ['crash', 'pause'].includes(trace.kind(id)));
-  if (stop === undefined) return setbacks;
-  const gaps = sends.slice(1).map((send, index) => trace.at(send) - trace.at(sends[index] ?? send));
-  const due =
-    gaps.length > 0 ? trace.at(last) + Math.max(...gaps) : Math.max(trace.at(since), trace.at(Math.max(last, 0)));
-  const isBack = changesOf(trace, peer, since).some((id) => id > stop);
-  const wouldHaveSent =
-    (gaps.length === 0 ? setbacks.length === 0 : trace.at(stop) <= due) && due + scenario.network.delay[0] < now;
+  const setbacks = [...exchange].flatMap(([send, fate]) => setbackOf(past, send, fate) ?? []);
+  const sends = latestOn(trace, peer, 'send', link, RHYTHM);
+  const stop = changesOf(trace, peer).find((id) => id > (sends[0] ?? -1));
+  const isBack = changesOf(trace, peer, first).at(-1) !== stop && changesOf(trace, peer, first).includes(stop ?? -1);
   // Behind a cut link, the next message would have been lost like the last.
-  return wouldHaveSent && !isBack && setbacks.at(-1)?.how !== 'cut' ? [...setbacks, stopOf(past, stop)] : setbacks;
+  if (stop === undefined || !isStop(trace, stop) || isBack || setbacks.at(-1)?.how === 'cut') return setbacks;
+  const times = sends.map((send) => trace.at(send));
+  const gaps = times.slice(1).map((time, index) => (times[index] ?? time) - time);
+  const due = gaps.length > 0 ? (times[0] ?? 0) + 2 * Math.max(...gaps) : now;
+  const isInTime = trace.at(stop) <= due && trace.at(stop) + scenario.network.delay[0] < now;
+  return isInTime ? [...setbacks, stopOf(past, stop)] : setbacks;
 }
 
-export function isArrival(trace: Trace, fate: EventId | undefined): boolean {
+/** The last sends or arrivals of a process on a link, the latest first. */
+function latestOn(trace: Trace, lane: number, kind: 'send' | 'receive', link: number, most: number): EventId[] {
+  const found: EventId[] = [];
+  const last = trace.tickCount(lane);
+  for (let tick = last; tick > Math.max(0, last - MAX_READ) && found.length < most; tick -= 1) {
+    const id = trace.tick(lane, tick);
+    if (trace.kind(id) === kind && trace.subject(id) === link) found.push(id);
+  }
+  return found;
+}
+
+function isStop(trace: Trace, change: EventId): boolean {
+  return trace.kind(change) === 'crash' || trace.kind(change) === 'pause';
+}
+
+function isArrival(trace: Trace, fate: EventId | undefined): boolean {
   return fate !== undefined && trace.kind(fate) === 'receive';
 }

@@ -182,7 +182,9 @@ describe('a reason', () => {
   });
 
   it('names the lost answer where the outcome is about other damage', () => {
-    expect(withLine(textOf('lww/naive-runs-ahead'), '@606ms..646ms cut S1->C1').effect.text).toContain('is lost');
+    const text = `${textOf('lww/naive-runs-ahead')}\n@606ms..646ms cut S1->C1`;
+    const { effect } = answerTo(text, textOf('lww/naive-runs-ahead'));
+    expect(`${outcomeOf(runText(text)).text} ${effect.text}`.match(/is lost/g)).toHaveLength(1);
   });
 });
 

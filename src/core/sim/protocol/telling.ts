@@ -43,6 +43,8 @@ export interface Telling extends Sentence {
   readonly despite?: readonly Rule[] | undefined;
   /** Why the process refuses, stops, suspects or times out, in about ten words. It is the second line of its row in the history. */
   readonly why?: Words | undefined;
+  /** The indices of the faults that `why` gives as the cause. */
+  readonly blames?: readonly number[] | undefined;
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
   /** For a fault's event: the sentence that stays when several faults share the instant, and the lab lists them. */

@@ -14,6 +14,7 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { chainOf, isController, predecessorOf } from '../algorithm/configuration.ts';
@@ -162,6 +163,7 @@ function ofRemoval(at: AtStep<Announced>, { member, options }: ControlState): Te
   const plain = say`${who} takes ${listOf(out)} out. The chain of epoch ${detail.epoch} is ${row}.`;
   const silent = {
     ...news,
+    ...whySilent(at, out),
     assumes: [isTimedOut],
     plain,
     focus: { ...news.focus, missing },

@@ -37,8 +37,8 @@ export function ofWaitingRead({
   // After a pause, a server finds requests that another has answered meanwhile.
   const sentAt = past.at(past.cause(event.id));
   if (past.operations.some((one) => one.client === payload.client && (one.return ?? 0) > sentAt)) return undefined;
-  const text = say`A read of ${payload.client} <fault>must wait</fault>. ${reason}`;
-  return { text, rule, title: 'A read must wait', focus: { chain: 1 } };
+  const text = say`A read of ${payload.client} <fault>must wait</fault> for a retry, because ${who} ignores it. ${reason}`;
+  return { text, rule, title: `${who} ignores a read`, why: reason, focus: { chain: 1 } };
 }
 
 export function ofRead(at: AtStep<Read>): Telling | undefined {

@@ -1,14 +1,14 @@
 /** The sentences of a write on its way down the chain, and of its ack on the way back. */
 import { say } from '#say';
 import { inMs, joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, MessageQuery, Occasion, Scenario, Telling } from '../../../core/sim/define.ts';
+import type { AtEvent, AtStep, EventId, MessageQuery, Occasion, Scenario, Telling } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { chainOf } from '../algorithm/configuration.ts';
-import { type Command, lastStep, pairText, payloadAt, type Update } from '../algorithm/messages.ts';
+import { type Command, lastSent, lastStep, pairText, payloadAt, type Update } from '../algorithm/messages.ts';
 import { EARLIER_CLIENT } from '../algorithm/objects.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { inProcess, isSynced, placeOf, type ServerState, successorIn } from '../algorithm/state.ts';
 import { commits, isInOrder, resends, waitsForCommit } from '../algorithm/updates.ts';
-import { commitsEarly, tellGapAfter } from './obstacles.ts';
 import { decidedChain, rivalOf } from './onlooker.ts';
 import { ofSkip } from './tell-harm.ts';
 
@@ -137,20 +137,28 @@ function ofSlowWrite(
   };
 }
 
-export function ofResend({ who, event, past, world }: AtEvent<'send'>): Telling | undefined {
+export function ofResend(at: AtEvent<'send'>): Telling | undefined {
+  const { who, event, past, world } = at;
   const update = payloadAt('Update', past, event.id)?.update;
   const state = update && past.kind(past.cause(event.id)) === 'timer' && serverIn(world(), who);
   if (!state) return undefined;
-  const gap = tellGapAfter(state, world());
+  const isOwn = (send: EventId) => payloadAt('Update', past, send)?.update.seq === update.seq;
+  const sent = lastSent('Update', past.prefix(past.cause(event.id)), ({ from, send }) => from === who && isOwn(send));
+  const reason = sent && whyUnanswered(at, { since: sent.send, isOwn });
+  const isAnswered = past.operations.some(
+    ({ client, key, value, status }) =>
+      client === update.client && key === update.key && value === update.value && status === 'ok',
+  );
   return {
+    ...reason,
     text: joined([
       say`${who} has <fault>no ack for ${pairText(update)}</fault>, so it sends it to ${event.to} again.`,
-      gap,
-      gap && !commitsEarly(world()) && 'A write must pass every server of the chain.',
+      reason?.why,
+      isAnswered && say`${update.client} was already told that it is done.`,
     ]),
     rule: resends,
     despite: [resends],
-    title: 'A write must wait',
+    title: `${who} sends it again`,
     focus: { chain: 0, effects: false, sends: [event.id] },
   };
 }

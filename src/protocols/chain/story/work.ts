@@ -111,8 +111,6 @@ export function measures(world: World, { trace }: RunSoFar): readonly RunResult[
 export const { tellClient, clientWait } = storeClients({
   isServer: (id) => !isController(id),
   hindrance,
-  // The servers' sentences on a wait have the same titles, so a story tells it once.
-  retryTitle: ({ op }) => `A ${op === 'read' ? op : 'write'} must wait`,
 });
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {

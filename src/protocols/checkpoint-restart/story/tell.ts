@@ -9,8 +9,8 @@ import {
   type ProcessId,
   stateIn,
   type Telling,
-  tellObstacles,
 } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isForced } from '../../common/past-events.ts';
 import { checkpointDue, coordinatorIn, goesBack, isInStep, reassigns } from '../algorithm/coordinator.ts';
 import type { messages, Rollback, Silence, steps } from '../algorithm/messages.ts';
@@ -34,15 +34,18 @@ export const tell = narration<typeof messages, typeof steps>({
       focus,
     }),
     rollback: tellRollback,
-    wait: (at) => ({
-      text: joined([
-        say`${at.who} still has no answer from ${at.detail.node}, and the job cannot finish without one.`,
-        tellObstacles(at.world(), at.who, [at.detail.node]),
-      ]),
-      title: `Waiting for ${at.detail.node}`,
-      despite: [reassigns],
-      focus,
-    }),
+    wait(at) {
+      const { node } = at.detail;
+      const reason = whyUnanswered(at, { peers: [node] });
+      const text = say`${at.who} still has no answer from ${node}, and the job cannot finish without one.`;
+      return {
+        ...reason,
+        text: joined([text, reason?.why]),
+        title: `Waiting for ${node}`,
+        despite: [reassigns],
+        focus,
+      };
+    },
     continue: ({ detail }) => ({
       text: say`Every node has loaded the ${detail.step === 0 ? 'initial state' : 'checkpoint'}. The job continues with step ${detail.step + 1}.`,
       title: 'The job continues',

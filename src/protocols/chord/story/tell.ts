@@ -13,6 +13,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { ownsKey, precedesKey } from '../algorithm/lookup.ts';
@@ -118,6 +119,7 @@ function ofForward(at: AtStep<Lookup & { readonly to: ProcessId }>): Telling {
     ? say`${who} has a few shortcuts, its fingers. It <now>${now}</now>, the last finger before key ${key}.`
     : say`${who} has no shortcuts, so it <now>${now}</now>, its successor.`;
   return {
+    ...(timeout && whyUnanswered(at)),
     text: timeout ? say`${timeout} It <now>${now}</now> instead.` : usual,
     plain: joined([timeout, say`${who} ${now}.`]),
     title: timeout ? `Detour to ${to}` : `Hop ${path.length}: ${to}`,

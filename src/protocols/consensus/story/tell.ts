@@ -11,8 +11,9 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { restartAfter } from '../../common/restarts.ts';
-import { tellRetryWithCause } from '../../common/retries.ts';
+import { tellRetry } from '../../common/retries.ts';
 import { storedBallot } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';
@@ -36,7 +37,7 @@ type Proposed = Proposal & { readonly adopted: Ballot | null };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
   roles: { preparing: ofPrepare, choosing: ofEarlyChoice },
-  events: { send: tellRetryWithCause, step: tellRetryWithCause, respond: ofAnswer },
+  events: { send: tellRetry, step: tellRetry, respond: ofAnswer },
 });
 
 /** A client is told another value than its own. */
@@ -78,7 +79,7 @@ function ofPrepare(at: Occasion): Telling | undefined {
   const plain = say`${who} asks the acceptors to promise ballot ${ballotText(ballot)}.`;
   const telling = { text, plain, focus: { chain: 0 } };
   if (isFirst) return { ...telling, title: `${who} prepares` };
-  return ofMinority(at) ?? { ...telling, title: `${who} tries again` };
+  return { ...(hasTimedOut && whyUnanswered(at)), ...(ofMinority(at) ?? { ...telling, title: `${who} tries again` }) };
 }
 
 /** The proposer tries again, while it is not in touch with a majority. */

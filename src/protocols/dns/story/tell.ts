@@ -15,8 +15,8 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { endsOf, hasArrived } from '../../../story/find-messages.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
-import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { addressExpires, answerIsValid, referralIsValid } from '../algorithm/cache.ts';
@@ -115,14 +115,13 @@ function ofFinalLoss({ event, world, past, departed }: Occasion): Telling | unde
 }
 
 function ofRepeatedQuery(at: AtEvent<'send'>): Telling | undefined {
-  const { who, world, past } = at;
+  const { who, past } = at;
   const { id, type, to } = at.event;
   if (type !== 'Query' || !isCausedByTimer(past, id, 'retry')) return undefined;
+  const reason = whyUnanswered(at, { peers: [to] });
   return {
-    text: joined([
-      say`${who} has no answer from ${to} yet, so it asks again.`,
-      tellHeldUp(world(), who, [to], timedWait(at)),
-    ]),
+    ...reason,
+    text: joined([say`${who} has no answer from ${to} yet, so it asks again.`, reason?.why]),
     title: `${who} asks again`,
     despite: [triesAgain],
     assumes: [replyCounts],

@@ -10,6 +10,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
 import { isSame, type Placed, quoted, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
@@ -35,10 +36,12 @@ export function ofGiveUp({ who, event: { name, detail }, world }: AtEvent<'step'
   return { text: joined([say`${who} has no attempt left, and gives up.`, most > 0 && left]), title: `${who} gives up` };
 }
 
-export function ofRetry({ who, detail: { silent } }: At<'retry'>): Telling | undefined {
+export function ofRetry(at: At<'retry'>): Telling | undefined {
+  const { who } = at;
+  const { silent } = at.detail;
   if (silent.length === 0) return undefined;
   const text = say`${who} times out with no answer from ${listOf(silent)}, and asks for the list of replicas again.`;
-  return { text, title: `${who} times out`, focus: { chain: 0 } };
+  return { ...whyUnanswered(at, { peers: silent }), text, title: `${who} times out`, focus: { chain: 0 } };
 }
 
 /** A client records the step `read` or `appended` just before it returns. */

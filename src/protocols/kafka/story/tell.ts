@@ -14,6 +14,7 @@ import {
   type Telling,
   tellObstacles,
 } from '../../../core/sim/define.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { isForced } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
@@ -132,16 +133,18 @@ function ofElection(at: AtStep<Elected>): Telling {
   const fence = lastStep('fence', past);
   const silence =
     fence?.at === event.at && fence.detail.broker !== leader ? say`${tellEnd([fence.detail.broker], at)}, and ` : '';
+  const reason = silence && fence && !isRefused(fence.detail.broker, past) && whySilent(at, [fence.detail.broker]);
   const plain = say`The controller ${silence}<now>elects ${leader}</now>.`;
   if (inReach(world(), who, [leader]).length === 0) {
     const text = joined([plain, tellObstacles(world(), who, [leader]), tellActing(at)]);
-    return { text, title: `${who} picks ${leader}`, focus: { chain: 0, effects: false } };
+    return { ...(reason || {}), text, title: `${who} picks ${leader}`, focus: { chain: 0, effects: false } };
   }
   return {
     text: say`${plain} ${tellLostDisk(at) ?? ELECTIONS[from]}`,
     assumes: from === 'unclean' ? [] : [hasEnoughInSync, newWatermark, mayRejoin, firstCut, cutOffset],
     plain,
     title: `${leader} is elected`,
+    ...(reason || {}),
     weight: from === 'elr' ? 'key' : 'turn',
     focus: { chain: 0, effects: false, also: [{ type: 'LeaderAndIsr', to: leader }] },
   };
@@ -173,7 +176,7 @@ function ofFence(at: Occasion): Telling {
   const acting = isOffline && tellActing(at);
   const text = joined([say`The controller <fault>${tellEnd(from, at)}</fault>.`, result, acting]);
   const title = acting ? 'Nobody to elect' : isOffline ? 'No leader' : out;
-  return { text, title, focus };
+  return { ...(isSilent && whySilent(at, from)), text, title, focus };
 }
 
 function ofTakeover(at: AtStep<Epoch>, state: Replica): Telling | undefined {

@@ -3,7 +3,7 @@
 import { say, type Words } from '#say';
 import { joined, lengthText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
-import { tellHeldUp, timedWait } from '../../common/held-up.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/recent-history.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
@@ -117,15 +117,17 @@ function afterPause({ who, past }: Occasion, telling: Telling): Telling {
 }
 
 export function ofStoreTimeout(at: AtEvent<'send'>): Telling | undefined {
-  const { who, event, past, scenario, world } = at;
+  const { who, event, past, scenario } = at;
   if (!isCausedByTimer(past, event.id, 'requestTimeout')) return undefined;
   const stores = storesOf(scenario.processes);
   const isRenewal = event.type === 'Renew';
+  const reason = whyUnanswered(at, { peers: stores });
   return {
     text: joined([
       say`The request of ${who} to ${isRenewal ? 'renew' : 'get'} the lease times out, so it asks again.`,
-      stores.length === 1 && tellHeldUp(world(), who, stores, timedWait(at)),
+      reason?.why,
     ]),
+    ...reason,
     title: isRenewal ? 'A renewal times out' : 'A request times out',
     weight: isRenewal && stores.length === 1 ? 'turn' : 'detail',
     focus: { chain: 0 },
@@ -134,13 +136,18 @@ export function ofStoreTimeout(at: AtEvent<'send'>): Telling | undefined {
 
 /** The timeouts for the store and for the resource have one name. The timer that began the request tells them apart. */
 export function ofResourceTimeout(at: AtEvent<'timer'>): Telling | undefined {
-  const { who, event, past, scenario, world } = at;
+  const { who, event, past, scenario } = at;
   if (event.timer !== 'requestTimeout') return undefined;
   const isRead = isCausedByTimer(past, event.id, 'interval');
   if (!isRead && !isCausedByTimer(past, event.id, 'work')) return undefined;
   const text = isRead
     ? say`The read of ${who} times out, so it skips this update.`
     : say`The write of ${who} times out. It does not know whether the write was made.`;
-  const obstacle = tellHeldUp(world(), who, [resourceOf(scenario.processes)], timedWait(at));
-  return { text: joined([text, obstacle]), title: `A ${isRead ? 'read' : 'write'} times out`, focus: NO_MESSAGES };
+  const reason = whyUnanswered(at, { peers: [resourceOf(scenario.processes)] });
+  return {
+    ...reason,
+    text: joined([text, reason?.why]),
+    title: `A ${isRead ? 'read' : 'write'} times out`,
+    focus: NO_MESSAGES,
+  };
 }

@@ -11,7 +11,7 @@ import {
   type Trace,
   tellObstacles,
 } from '../../../core/sim/define.ts';
-import { tellHeldUp } from '../../common/held-up.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { beforeStop, hasJustResumed } from '../../common/recent-history.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
@@ -80,14 +80,14 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   const [expiry] = past.steps('expire', previous.id);
   if (expiry === undefined) return grant;
   const held = past.prefix(expiry);
-  const wait = { past: held, since: held.countAt(lastExtension(held)) };
-  const obstacle = tellObstacles(world(), undefined, [former]) || tellHeldUp(world(), former, [who], wait);
+  const silence = whySilent({ ...at, past: held, event: past.seen(expiry) }, [former], 'message');
+  const obstacle = silence?.why ?? tellObstacles(world(), undefined, [former]);
   const isSameStore = previous.process === who;
   const fault = say`the lease of ${former} expired`;
   const store = isSameStore ? 'The store' : 'The new leader';
   const isDenied = lastStep('deny', held, ({ id, detail }) => id > previous.id && detail.client === client);
   const text = isDenied
-    ? say`${store} had to wait until <fault>${fault}</fault>. Now it <settled>${settled}</settled>, with token ${token}.`
+    ? say`${store} waited until <fault>${fault}</fault>. Now it <settled>${settled}</settled>, with token ${token}.`
     : say`${store} <settled>${settled}</settled>, with token ${token}: <fault>${fault}</fault> earlier.`;
   const missing = obstacle && isSameStore ? { type: 'Renew', from: former, words: 'no renewal' } : undefined;
   return {

@@ -12,7 +12,7 @@ import {
   type Telling,
   tellObstacles,
 } from '../../../core/sim/define.ts';
-import { tellHeldUp, timedWait } from '../../common/held-up.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasDrifted, tellOddTimeout } from '../../common/odd-timeout.ts';
 import { isForced } from '../../common/past-events.ts';
 import { balancerIn, isFailure } from '../algorithm/balancer.ts';
@@ -142,7 +142,10 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
     ]);
     return { text, title: `An error from ${server}`, weight };
   }
-  const cause = tellOddTimeout(event, world(), { scenario, trace: past }) ?? tellDelay(server, request, at);
+  const reason = whyUnanswered(at, { isOwn: (send) => payloadAt('Request', past, send)?.request === request });
+  const isCrash = reason?.blames.some((index) => scenario.faults[index]?.kind === 'crash');
+  const why = (isCrash && tellObstacles(world(), undefined, [server])) || reason?.why;
+  const cause = tellOddTimeout(event, world(), { scenario, trace: past }) ?? why ?? tellDelay(server, request, at);
   const state = balancerIn(world());
   const isLeaderDown =
     hasLeaders(state) && world().processes.some(({ id, status }) => id === server && status === 'crashed');
@@ -153,6 +156,7 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
       isLeaderDown && tellBlastRadius(state, server),
     ]),
     title: `Timeout at ${server}`,
+    ...reason,
     despite: [isFailure, hasEnoughResults, opens],
     weight,
     focus: { chain: 0, also: [{ type: 'Request', to: server, where: (sent: Request) => sent.request === request }] },
@@ -177,12 +181,11 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
 
 function tellDelay(server: ProcessId, request: number, at: Occasion): Words {
   const world = at.world();
-  const isOwn = (send: number) =>
-    (payloadAt('Request', at.past, send) ?? payloadAt('Reply', at.past, send))?.request === request;
   const queue = [...(stateIn(serverChart, world, server)?.queue ?? [])];
-  const obstacles = tellHeldUp(world, BALANCER, [server], { ...timedWait(at), isOwn });
-  if (obstacles !== '') return obstacles;
   if (!queue.some((one) => one.request === request)) return say`${BALANCER} sends ${CLIENT} an error.`;
+  // The trace does not show that the request is in the server's own queue.
+  const stopped = tellObstacles(world, undefined, [server]);
+  if (stopped !== '') return stopped;
   const pause = tellPauseSince(server, at.event.at - balancerIn(world).options.timeout, at);
   const cause = pause ?? say`${server} is running, but has not finished it yet.`;
   return say`${cause} Its queue holds ${count(queue.length, 'request')}.`;

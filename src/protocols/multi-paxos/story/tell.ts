@@ -5,19 +5,16 @@ import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
   type AtStep,
-  isCut,
   type MessageQuery,
   narration,
   type Occasion,
   stateIn,
   statesIn,
   type Telling,
-  withStatus,
 } from '../../../core/sim/define.ts';
-import { lackOfMajority, roleIn } from '../../common/leader.ts';
+import { lackOfMajority, whyNoLeader } from '../../common/leader.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
-import { isForced } from '../../common/past-events.ts';
-import { tellRetryWithCause } from '../../common/retries.ts';
+import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
@@ -52,8 +49,8 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   events: {
     respond: ofDoubledRead,
-    send: (at) => ofRefusal(at) ?? tellRetryWithCause(at),
-    step: tellRetryWithCause,
+    send: (at) => ofRefusal(at) ?? tellRetry(at),
+    step: tellRetry,
     timer: ofOldLeader,
   },
 });
@@ -72,21 +69,12 @@ function ofOldLeader(at: AtEvent<'timer'>): Telling | undefined {
 }
 
 function ofCandidate(at: Occasion): Telling {
-  const { who } = at;
+  const reason = whyNoLeader(at, stepsIn('lead', at.past, { latest: 1 })[0]?.process);
+  const starts = say`${at.who} times out and <now>starts phase 1</now>`;
   const minority = minorityOf(at);
-  if (minority)
-    return { text: say`${who} times out and <now>starts phase 1</now>. ${minority}`, title: 'Too few can promise' };
-  const leader = leaderBehindCut(at);
-  const text = leader
-    ? say`${who} cannot hear the leader ${leader} over the cut link. It times out and <now>starts phase 1</now>.`
-    : say`${who} times out and <now>starts phase 1</now>: one prepare covers all open slots.`;
-  return { text, title: `${who} prepares` };
-}
-
-function leaderBehindCut({ who, past, event, world }: Occasion): string | undefined {
-  const leader = stepsIn('lead', past, { latest: 1 })[0]?.process;
-  if (leader === undefined || isForced(past, event.id) || roleIn(world(), leader) !== 'leader') return undefined;
-  return withStatus(world(), 'up', [leader]).find((id) => isCut(world(), id, who));
+  if (minority) return { ...reason, text: say`${starts}. ${minority}`, title: 'Too few can promise' };
+  const text = reason ? say`${starts}. ${reason.why}` : say`${starts}: one prepare covers all open slots.`;
+  return { ...reason, text, title: `${at.who} prepares` };
 }
 
 function promisesFor(ballot: Ballot): MessageQuery {

@@ -12,6 +12,7 @@ import {
   type Telling,
 } from '../../../core/sim/define.ts';
 import { isDown } from '../../../draw/scene/xy-chart/parts.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
 import { detector, expectedOf, ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
@@ -81,9 +82,15 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
   const isRight = isDown(past, subject, event.at);
   const now = say`silent for ${inMs(level.elapsed, 0)}${hasDrifted(who, world()) ? say` by the clock of ${who}` : ''}`;
   const assuming = {
+    ...whySilent(at, [subject]),
     assumes: [suspects, windowSize, ignoresSilence],
     plain: say`${subject} ${isRight ? 'is' : 'seems'} ${now}, and ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
   };
+  if (!isRight && hasJustResumed(past, who)) {
+    const text = say`${who} was paused itself, so ${subject} seems <now>${now}</now>, and ${who} wrongly suspects a crash.`;
+    const weight = subject === subjectAt(scenario, event.at) ? 'key' : 'turn';
+    return { ...assuming, title: `${who} suspects wrongly`, text, weight };
+  }
   const sooner = isRight && soonerObserver(at, event.at - level.elapsed, level.std);
   if (sooner) {
     const text = say`${sooner} got regular heartbeats, so it noticed the crash first. ${who} got irregular ones, and suspects only when ${subject} is <now>${now}</now>.`;
@@ -96,8 +103,7 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
   return {
     ...assuming,
     title: isRight ? `${who} suspects` : `${who} suspects wrongly`,
-    text: say`${subject} ${isRight ? 'is' : 'seems'} <now>${now}</now>, not the ${hasJustResumed(past, who) ? settled : say`<settled>${settled}</settled>`}${allowed}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the <fault>${fault}</fault>, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
-    // After a pause, waiting heartbeats change the usual gap in the same instant.
+    text: say`${subject} ${isRight ? 'is' : 'seems'} <now>${now}</now>, not the <settled>${settled}</settled>${allowed}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the <fault>${fault}</fault>, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
     weight: subject === subjectAt(scenario, event.at) ? 'key' : 'turn',
     focus: { missing: { type: 'Heartbeat', from: subject, words: 'no heartbeat' } },
     // With more peers, the check's last decision may be about another one.

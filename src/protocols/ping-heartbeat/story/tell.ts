@@ -15,7 +15,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { fateOf, findMessages } from '../../../story/find-messages.ts';
-import { timedWait } from '../../common/held-up.ts';
+import { whySilent, whyUnanswered } from '../../../story/why/holdup.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import {
   type Detector,
@@ -60,7 +60,8 @@ function ofIgnored({ who, from, decided }: AtArrival<unknown>): Telling | undefi
 
 /** Whether a message of the suspect has arrived since the timer was set. */
 function hasHeardMeanwhile(at: AtStep<About>): boolean {
-  const { past, since } = timedWait(at);
+  const { past, event } = at;
+  const since = past.cause(past.cause(event.id));
   for (let id = past.next('receive', since + 1); id < past.length; id = past.next('receive', id + 1))
     if (past.lanes[past.from(id)] === at.detail.process && past.lanes[past.lane(id)] === at.who) return true;
   return false;
@@ -76,11 +77,15 @@ function ofSuspicion(at: AtStep<Suspicion>): Telling | undefined {
   const verdict = { crashed: strings.rightCrashed, paused: strings.wrongPaused, up: strings.wrongUp }[status ?? 'up'](
     subject,
   );
+  const cause =
+    state.style === 'ping'
+      ? whyUnanswered(at, { peers: [subject], isOwn: (send) => past.word(send) === 'Ping' })
+      : whySilent(at, [subject]);
   // Each node notices a crash on its own, so each has a moment.
   const moment: Omit<Telling, 'text'> =
     status === 'crashed'
-      ? { title: strings.suspects(who, subject), weight: 'key' }
-      : { title: strings.isSuspected(subject), weight: 'harm' };
+      ? { ...cause, title: strings.suspects(who, subject), weight: 'key' }
+      : { ...cause, title: strings.isSuspected(subject), weight: 'harm' };
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   if (odd !== undefined) return { ...moment, text: strings.tellOddTimeout(odd, subject, verdict) };
   if (hasHeardMeanwhile(at) && (departed(restartsTimeout, who) ?? departed(pongSettles, who)))
@@ -92,7 +97,7 @@ function ofSuspicion(at: AtStep<Suspicion>): Telling | undefined {
     };
   if (isSplit(world(), scenario)) {
     const missing = { type: ['Heartbeat', 'Ping'], to: [who, subject], from: [who, subject] };
-    return { text: strings.tellSplit, title: strings.split, weight: 'harm', focus: { missing } };
+    return { ...cause, text: strings.tellSplit, title: strings.split, weight: 'harm', focus: { missing } };
   }
   const isProven = status === 'crashed' && isProof(state, scenario);
   const reason = isProven ? strings.proof(msText(scenario.network.delay[1])) : status === 'up' && whyWrong(at, state);

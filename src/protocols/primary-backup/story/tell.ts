@@ -15,6 +15,7 @@ import {
   type Telling,
   tellObstacles,
 } from '../../../core/sim/define.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { isForced } from '../../common/past-events.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
@@ -191,7 +192,8 @@ function ofSurplus({ who, detail }: AtStep<Tail>, fault: Words, title: string): 
   return { text, title, weight: 'key', focus: ARRIVAL };
 }
 
-function ofSuspicion({ who, event, detail, past, departed, world }: AtStep<Succession>): Telling {
+function ofSuspicion(at: AtStep<Succession>): Telling {
+  const { who, event, detail, past, departed, world } = at;
   const begins = say`It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
   const head = { title: 'Failover begins', weight: 'key' } as const;
   // A monitor that has forgotten its epoch may hear heartbeats and not count them.
@@ -202,6 +204,7 @@ function ofSuspicion({ who, event, detail, past, departed, world }: AtStep<Succe
   const within = timeout === undefined ? 'in time' : say`within its timeout of ${lengthText(timeout)}`;
   return {
     ...head,
+    ...whySilent(at, [detail.process]),
     text: say`${who} hears <fault>no heartbeat from ${detail.process}</fault> ${within}. ${begins}`,
     focus: { missing },
   };

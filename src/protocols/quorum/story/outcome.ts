@@ -9,7 +9,7 @@ import { stepsIn } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { replica } from '../algorithm/replica.ts';
 import { ORDER_RULES, QUORUM_RULES, VERSION_RULES } from './assumed.ts';
-import { riskIn } from './risk.ts';
+import { riskIn, tellForgotten } from './risk.ts';
 import { behindAmong } from './work.ts';
 
 const HARMS: Readonly<Record<string, string>> = {
@@ -25,7 +25,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (fault !== undefined)
     return {
       result: 'allowed',
-      text: joined([say`<fault>${fault}</fault>.`, risk?.text]),
+      text: joined([say`<fault>${fault}</fault>.`, risk?.text ?? (harm === 'stale-read' && tellForgotten(run))]),
       risk,
       assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
       plain: say`${fault}.`,

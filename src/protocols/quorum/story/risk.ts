@@ -1,9 +1,12 @@
 /** The settings and faults that let a read or a write go wrong. */
 import { say, type Words } from '#say';
-import { type EndedRun, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, type Risk, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { client } from '../algorithm/client.ts';
+import { entryText, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
+import { lostEntry } from './history.ts';
 
 /** `harm`: the anomaly that the run has. Overlapping quorums keep their promise without write-back. */
 export function riskIn(world: World, run: EndedRun, harm: string | undefined): Risk | undefined {
@@ -25,7 +28,7 @@ export function riskIn(world: World, run: EndedRun, harm: string | undefined): R
   if (sum <= replicas.length)
     return { text: say`R + W = ${sum} is not more than N = ${replicas.length}, so ${effect}.`, damage };
   if (standIns.length > 0) return { text: say`Sloppy quorums need not overlap, so ${effect}.`, damage };
-  const wiped = wipedBeforeRead(run);
+  const wiped = wipedBeforeRead(run, harm !== undefined);
   if (damage !== 'stale-read' || sum - wiped.length > replicas.length) return undefined;
   const who = wiped.length === 1 ? say`${wiped[0]} lost its disk` : say`${wiped.length} replicas lost their disks`;
   return { text: say`${who}, so a read can miss a write although the quorums overlap.`, damage };
@@ -52,13 +55,47 @@ function readsWrittenKey({ scenario, trace }: EndedRun): boolean {
   });
 }
 
-/** The replicas that lost a value with their disk, before a read of its key ended. */
-function wipedBeforeRead({ scenario, trace }: EndedRun): readonly string[] {
+/** The replicas that lost a value with their disk, before a read of its key ended. If `isMissed`, the value that it missed. */
+function wipedBeforeRead({ scenario, trace }: EndedRun, isMissed: boolean): readonly string[] {
+  const reads = stepsIn('read', trace);
+  const misses = missesIn(trace);
   const wiped = scenario.faults.flatMap((fault) => {
     if (fault.kind !== 'wipe') return [];
-    const stores = stepsIn('store', trace, { process: fault.process }).filter(({ at }) => at < fault.at);
-    const keys = new Set(stores.map(({ detail }) => detail.entry.key));
-    return stepsIn('read', trace).some(({ at, detail }) => at > fault.at && keys.has(detail.key)) ? fault.process : [];
+    const stored = stepsIn('store', trace, { process: fault.process }).flatMap((one) =>
+      one.at < fault.at ? one.detail.entry : [],
+    );
+    const isCause = isMissed
+      ? misses.some(
+          ({ read, write }) =>
+            read.at > fault.at &&
+            stored.some((entry) => entry.key === read.detail.key && !isNewer(write.detail.entry, entry)),
+        )
+      : reads.some(({ at, detail }) => at > fault.at && stored.some(({ key }) => key === detail.key));
+    return isCause ? fault.process : [];
   });
   return [...new Set(wiped)];
+}
+
+/** Each read that returned less than the last write that had finished when it began. */
+function missesIn(trace: Trace) {
+  const writes = stepsIn('write', trace);
+  const begins = stepsIn('begin', trace);
+  return stepsIn('read', trace).flatMap((read) => {
+    const begin = begins.findLast(({ id, process }) => id < read.id && process === read.process)?.id ?? 0;
+    const write = writes.findLast(({ id, detail }) => id < begin && detail.entry.key === read.detail.key);
+    return write && isNewer(write.detail.entry, read.detail.entry) ? [{ read, write }] : [];
+  });
+}
+
+/** A replica of both quorums has crashed between them, and had not saved the value. */
+export function tellForgotten(run: EndedRun): Words | undefined {
+  const [miss] = missesIn(run.trace);
+  if (miss === undefined) return undefined;
+  const { read, write } = miss;
+  const answer = read.detail.answers.find(({ from, entry }) => {
+    const lost = lostEntry(run.trace.prefix(read.id), from, read.detail.key, entry);
+    return write.detail.quorum.includes(from) && lost?.isOverwritten === false && wipedAt(run, from) < 0;
+  });
+  const value = entryText(write.detail.entry);
+  return answer && say`${answer.from} acknowledged ${value} without saving it, and lost it in a crash.`;
 }

@@ -13,7 +13,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { tellHeldUp, timedWait } from '../../common/held-up.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { client, nextVersion, prefersAnswer, replyCounts, writesBack } from '../algorithm/client.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';
@@ -191,9 +191,10 @@ function ofTimeout(at: AtEvent<'timer'>): Telling | undefined {
   const { who, event, world } = at;
   const wait = event.timer === 'requestTimeout' ? waitsFor(who, world()) : undefined;
   if (wait === undefined || stateIn(client, world(), who)?.round?.tries === 1) return undefined;
-  const text = joined([wait.text, 'It asks again.', tellHeldUp(world(), who, wait.needs ?? [], timedWait(at))]);
+  const reason = whyUnanswered(at, { peers: wait.needs });
   return {
-    text,
+    ...reason,
+    text: joined([wait.text, 'It asks again.', reason?.why]),
     assumes: wait.assumes,
     plain: say`${wait.plain} It asks again.`,
     despite: QUORUM_RULES,

@@ -12,9 +12,8 @@ export const missesPausedLeader = (process: string, leader: string, term: number
 export const asksAnother = (client: string, server: string) =>
   say`${client} asks ${server}, gets no answer, and must wait for its timeout before it asks another server.`;
 
-export const askedCrashed = (server: string) => say`It had asked ${server}, which is down.`;
-export const askedPaused = (server: string) => say`It had asked ${server}, which is paused.`;
-export const askedCutOff = (server: string) => say`It had asked ${server}, but their link is cut.`;
+export const leaseHasEnded = (server: string) =>
+  say`${server} has the read, but its lease has ended, and no majority confirms that it leads.`;
 export const askedLeaderless = (server: string) => say`It had asked ${server}, which knew of no leader.`;
 
 export const needsSlowServer = (slow: string) =>

@@ -1,14 +1,7 @@
 /** The sentences about what clients get. */
 import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type EventId,
-  inReach,
-  type Occasion,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import { type AtEvent, type EventId, inReach, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { lastReceived, lastSent, payloadAt, stepAt } from '../algorithm/messages.ts';
@@ -22,27 +15,29 @@ import * as reasons from './reason-strings.ts';
 export function ofRetry(at: Occasion): Telling | undefined {
   const { who, scenario, world } = at;
   const plain = tellRetry(at);
-  const retry = plain && at.event.kind === 'send' ? { ...plain, text: joined([plain.text, whyUnanswered(at)]) } : plain;
+  const leaderless = plain && !plain.why && at.event.kind === 'send' && tellLeaderless(at);
+  const retry = leaderless ? { ...plain, text: joined([plain.text, leaderless]), why: leaderless } : plain;
   if (retry === undefined || !at.isOriginal || !readsAskMajority(scenario)) return retry;
   const reached = inReach(world(), who, scenario.processes);
   const isFew = reached.length > 0 && 2 * reached.length <= scenario.processes.length;
   return isFew && reached.every((id) => lackOfMajority(clusterOf(world()), id))
-    ? { text: strings.isUnavailable(who, reached), title: strings.titleNoMajority, weight: 'key', focus: { chain: 0 } }
+    ? {
+        ...retry,
+        text: strings.isUnavailable(who, reached),
+        title: strings.titleNoMajority,
+        weight: 'key',
+        focus: { chain: 0 },
+      }
     : retry;
 }
 
-/** What is wrong with the server that the client had asked before this retry. */
-function whyUnanswered({ who, event, past, world }: Occasion): Words | undefined {
+/** The server that the client had asked before this retry has answered, but named no leader. */
+function tellLeaderless({ who, event, past }: Occasion): Words | undefined {
   const before = past.prefix(event.id);
   const request = lastSent('Request', before, ({ from }) => from === who);
-  if (request === undefined) return undefined;
-  const { to, send } = request;
-  const reply = lastReceived('Reply', before, (one) => one.to === who && one.from === to);
-  if (reply && reply.send > send)
-    return reply.payload.done || reply.payload.leader ? undefined : reasons.askedLeaderless(to);
-  if (withStatus(world(), 'crashed', [to]).length > 0) return reasons.askedCrashed(to);
-  if (withStatus(world(), 'paused', [to]).length > 0) return reasons.askedPaused(to);
-  return inReach(world(), who, [to]).length === 0 ? reasons.askedCutOff(to) : undefined;
+  const reply = lastReceived('Reply', before, (one) => one.to === who && one.from === request?.to);
+  const isLeaderless = request && reply && reply.send > request.send && !reply.payload.done && !reply.payload.leader;
+  return isLeaderless ? reasons.askedLeaderless(request.to) : undefined;
 }
 
 export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {

@@ -14,8 +14,9 @@ import {
   tellObstacles,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { lackOfMajority, roleIn } from '../../common/leader.ts';
-import { isForced } from '../../common/past-events.ts';
+import type { Reason } from '../../../story/why/holdup.ts';
+import { lackOfMajority, roleIn, whyNoLeader } from '../../common/leader.ts';
+import { isForced, triggerOf } from '../../common/past-events.ts';
 import { receivedSince } from '../../common/recent-history.ts';
 import {
   hasEnoughVotes,
@@ -49,6 +50,20 @@ export function minorityOf({ who, scenario, world }: Occasion): Words | undefine
 }
 
 export function ofPreCandidate(at: Occasion): Telling {
+  return { ...whyTimedOut(at), ...tellPreCandidate(at) };
+}
+
+export function ofCandidate(at: Occasion): Telling {
+  const reason = whyTimedOut(at);
+  return { ...reason, ...tellCandidate(at, reason) };
+}
+
+function whyTimedOut(at: Occasion): Reason | undefined {
+  const isTimeout = triggerOf(at.past, at.event.id)?.kind === 'timer';
+  return isTimeout ? whyNoLeader(at, rolesTaken('leader', at.past).at(-1)?.process) : undefined;
+}
+
+function tellPreCandidate(at: Occasion): Telling {
   const { who, world, scenario } = at;
   const state = serverIn(world(), who);
   const minority = needsMajority(state, 'votes') ? minorityOf(at) : undefined;
@@ -58,7 +73,7 @@ export function ofPreCandidate(at: Occasion): Telling {
   return { text: strings.asksForPreVotes(who, state.term), title: strings.titleAsksFirst(who), weight: 'key' };
 }
 
-export function ofCandidate(at: Occasion): Telling {
+function tellCandidate(at: Occasion, reason: Reason | undefined): Telling {
   const { who, event, world, past, scenario } = at;
   const state = serverIn(world(), who);
   const { term, self } = state;
@@ -86,7 +101,7 @@ export function ofCandidate(at: Occasion): Telling {
   if (split !== undefined)
     return { ...asks, ...split, assumes: [isLaterTerm, isFreeToVote, voteCounts, isNewVoter, hasEnoughVotes] };
   const isEarly = isForced(past, event.id);
-  const silence = isEarly ? undefined : tellSilentLeader(at, term);
+  const silence = reason && tellSilentLeader(at, term, reason);
   return {
     ...asks,
     ...(silence ?? { text: strings.asksForVotes(who, !world().isHeld && isEarly, term, needed) }),
@@ -96,15 +111,23 @@ export function ofCandidate(at: Occasion): Telling {
 }
 
 /** Why the leader of this term or the one before no longer reaches the candidate. */
-function tellSilentLeader({ who, past, world }: Occasion, term: number): Telling | undefined {
+function tellSilentLeader(
+  { who, past, world, scenario }: Occasion,
+  term: number,
+  { blames }: Reason,
+): Telling | undefined {
   const [elected, former] = rolesTaken('leader', past).toReversed();
   const isCurrent = elected?.detail.term === term - 1 || elected?.detail.term === term;
   if (!elected || !isCurrent || roleIn(world(), elected.process) !== 'leader') return undefined;
   const leader = elected.process;
-  if (withStatus(world(), 'paused', [leader]).length > 0)
+  const kinds = blames.map((index) => scenario.faults[index]?.kind);
+  if (kinds.includes('pause') && withStatus(world(), 'paused', [leader]).length > 0)
     return { text: reasons.missesPausedLeader(who, leader, term) };
-  const isUp = withStatus(world(), 'up', [leader]).length > 0;
-  if (!isUp || !isCut(world(), leader, who)) return undefined;
+  if (
+    !kinds.some((kind) => kind === 'cut' || kind === 'partition' || kind === 'isolate') ||
+    !isCut(world(), leader, who)
+  )
+    return undefined;
   const wasReplaced = former?.process === who && former.detail.term === term - 2 && elected.detail.term < term;
   // If it has followed the new leader since, its own time as leader has no part in this timeout.
   const isRevenge =

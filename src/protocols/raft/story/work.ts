@@ -41,6 +41,7 @@ import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
 import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite, readsAskMajority } from './outcome.ts';
+import { leaseHasEnded } from './reason-strings.ts';
 import { refusalReason } from './tell-membership.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -100,6 +101,8 @@ function ignoresCommit({ self, commitIndex }: RaftContext, trace: Trace): boolea
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   const old = oldLeaderOf(clusterOf(world), process);
   const asksNobody = currentOperation(world, process)?.op === 'read' && !readsAskMajority(run.scenario);
+  if (old && asksNobody && serverIn(world, old.via).reads.some(({ from }) => from === process))
+    return { ...old, text: leaseHasEnded(old.via) };
   return old && !asksNobody && needsMajority(serverIn(world, old.via), 'copies')
     ? old
     : waitInCluster(process, world, run);

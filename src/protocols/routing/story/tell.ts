@@ -2,6 +2,7 @@
 import { say } from '#say';
 import { listOf } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import {
   type Delivery,
   type Discard,
@@ -24,9 +25,10 @@ export const tell = narration<typeof messages, typeof steps>({
     arrive: ofArrival,
     loop: ofLoop,
     discard: ofDiscard,
-    forget: ({ who, detail: { neighbor } }) => ({
-      text: say`${who} times out waiting for ${neighbor}, and forgets that neighbor’s offer.`,
-      title: `${who} times out`,
+    forget: (at) => ({
+      text: say`${at.who} times out waiting for ${at.detail.neighbor}, and forgets that neighbor’s offer.`,
+      title: `${at.who} times out`,
+      ...whySilent(at, [at.detail.neighbor], 'message'),
     }),
   },
 });

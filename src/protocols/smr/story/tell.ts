@@ -10,7 +10,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { tellRetryWithCause } from '../../common/retries.ts';
+import { tellRetry } from '../../common/retries.ts';
 import {
   type Applied,
   type Command,
@@ -38,7 +38,7 @@ const ARRIVAL = { chain: 1, effects: false };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { append: ofAppend, apply: (at) => ofHarm(at) ?? ofApplied(at) },
   arrivals: { Entries: ofGap },
-  events: { lost: ofLoss, send: tellRetryWithCause, step: tellRetryWithCause },
+  events: { lost: ofLoss, send: tellRetry, step: tellRetry },
 });
 
 function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index: number }>): Telling | undefined {

@@ -13,6 +13,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { newIncarnation, updateWins } from '../algorithm/list.ts';
 import { helperCount, suspicionExpires } from '../algorithm/member.ts';
 import { type Change, lastSent, lastStep, type messages, type Probe, type steps } from '../algorithm/messages.ts';
@@ -76,6 +77,7 @@ function ofSuspicion(at: AtStep<Change>): Telling {
       ? say`${who} gets <fault>no ack</fault> from ${member}, and asks no other node to try. So it suspects ${member}, which is running.`
       : say`${who} has pinged ${member}, but has <fault>no ack</fault> when its period ends. So it suspects ${member}.${truthAbout(at)}`,
     title: `${member} is suspected`,
+    ...whyUnanswered(at, { isOwn: (send) => past.kind(past.cause(send)) === 'timer' }),
     weight: isUnaided ? 'harm' : 'key',
     despite: [helperCount, suspicionExpires, updateWins],
     focus: { effects: false, also: probeOf(who, member, past) },

@@ -12,7 +12,7 @@ import {
   type Trace,
 } from '../../../core/sim/define.ts';
 import { triggeringMessage } from '../../../story/find-messages.ts';
-import { tellHeldUp, timedWait } from '../../common/held-up.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
 import { timeWait } from '../algorithm/lifecycle.ts';
@@ -43,14 +43,12 @@ export const tellConnection = narration<typeof messages, typeof steps>({
 });
 
 function ofRepetition(at: AtStep<Sent>): Telling | undefined {
-  const { who, event, past, scenario, world, detail } = at;
+  const { who, event, past, detail } = at;
   if (!detail.again && !isCausedByTimer(past, event.id, 'retransmit')) return undefined;
   const what = detail.length > 0 ? 'data' : detail.flags === 'SYN ACK' ? 'SYN-ACK' : detail.flags.split(' ')[0];
-  const text = joined([
-    say`${who} has no acknowledgement for its ${what}, and sends it again.`,
-    tellHeldUp(world(), who, [peerOf(scenario, who) ?? who], timedWait(at)),
-  ]);
-  return { text, title: 'Sent again', weight: 'key', focus: LAST };
+  const reason = whyUnanswered(at);
+  const text = joined([say`${who} has no acknowledgement for its ${what}, and sends it again.`, reason?.why]);
+  return { ...reason, text, title: 'Sent again', weight: 'key', focus: LAST };
 }
 
 function ofData({ who, event, past, scenario, departed, detail: { from, to } }: AtStep<Accepted>): Telling {

@@ -14,6 +14,7 @@ import {
   type Telling,
   withStatus,
 } from '../../../core/sim/define.ts';
+import { whySilent, whyUnanswered } from '../../../story/why/holdup.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
 import {
@@ -92,12 +93,15 @@ function ofPrecommit({ who, detail: { txn }, past, decided }: AtStep<Transaction
   };
 }
 
-function ofSuspicion({ who, detail: { txn, process }, world }: AtStep<Suspicion>): Telling {
+function ofSuspicion(at: AtStep<Suspicion>): Telling {
+  const { who, world } = at;
+  const { txn, process } = at.detail;
+  const reason = isCoordinator(process) ? whySilent(at, [process], 'message') : whyUnanswered(at, { peers: [process] });
   const suspect = world().processes.find(({ id }) => id === process);
   const text = say`${who} times out waiting for ${process}, and assumes a crash.`;
   return suspect && stillTakesPart(suspect.status, suspect.snapshot, txn)
-    ? { text: say`${text} Wrong: ${process} has not crashed.`, title: 'Wrong suspicion', weight: 'key' }
-    : { text, title: 'Timeout' };
+    ? { ...reason, text: say`${text} Wrong: ${process} has not crashed.`, title: 'Wrong suspicion', weight: 'key' }
+    : { ...reason, text, title: 'Timeout' };
 }
 
 function ofTakeOver({ event, who, past }: Occasion): Telling {

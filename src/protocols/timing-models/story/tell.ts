@@ -2,6 +2,7 @@
 import { say, uncoloured } from '#say';
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import { collectsEarly } from '../algorithm/collector.ts';
 import { lastStep, type messages, type Pause, type Suspicion, type steps } from '../algorithm/messages.ts';
@@ -48,7 +49,8 @@ function ofPause({ who, event, detail, past, decided }: AtStep<Pause>): Telling 
   };
 }
 
-function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtStep<Suspicion>): Telling {
+function ofSuspicion(at: AtStep<Suspicion>): Telling {
+  const { who, event, detail, scenario, past, world, decided } = at;
   const server = detail.process;
   const status = world().processes.find(({ id }) => id === server)?.status;
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
@@ -61,7 +63,7 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
       ? say`That is right: ${server} has crashed.`
       : say`<fault>That is wrong</fault>: ${server} is ${status === 'paused' ? 'only paused' : 'up'}.`;
   const plain = say`${odd ? lead : say`${who} has waited ${inMs(detail.timeout, 0)}, and suspects a crash.`} ${verdict}`;
-  const basis = { rule, assumes: [replyCounts], plain };
+  const basis = { ...whyUnanswered(at), rule, assumes: [replyCounts], plain };
   if (status === 'crashed') {
     const text = say`${lead} ${verdict}`;
     return { title: 'A correct suspicion', text, weight: 'key', ...basis };

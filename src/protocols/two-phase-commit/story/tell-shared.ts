@@ -14,6 +14,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import type { Database, NamedDatabase } from '../algorithm/database.ts';
 import { type Decision, lastStep, type Transaction, type Vote, type Write } from '../algorithm/messages.ts';
@@ -125,7 +126,9 @@ export function ofSplit(
 }
 
 /** The coordinator aborts on a no, or at its timeout. */
-export function ofAbort({ event, who, detail: { txn }, scenario, past }: AtStep<Decision>): Telling {
+export function ofAbort(at: AtStep<Decision>): Telling {
+  const { event, who, scenario, past } = at;
+  const { txn } = at.detail;
   const trigger = triggerOf(past, event.id);
   const abort = { weight: 'key' } as const;
   const focus = { chain: 0, effects: false, counted: about('Vote', txn) };
@@ -133,12 +136,19 @@ export function ofAbort({ event, who, detail: { txn }, scenario, past }: AtStep<
     const text = say`${trigger.from} voted no${onTransaction(txn, past)}, so <fault>${who} aborts</fault>. A commit needs a yes from every database.`;
     return { ...abort, text, title: 'Decision: abort', rule: voteAborts, focus };
   }
-  const silent = databasesText(missingVotes(who, txn, { scenario, trace: past }));
+  const peers = missingVotes(who, txn, { scenario, trace: past });
+  const silent = databasesText(peers);
   const text =
     silent === ''
       ? say`Every vote${onTransaction(txn, past)} has arrived, but ${who} has not committed. At the timeout <fault>it aborts</fault>.`
       : say`At the timeout no vote${onTransaction(txn, past)} has come from ${silent}, so <fault>${who} aborts</fault>. A commit needs every database’s vote.`;
-  return { ...abort, text, title: 'Timeout: abort', focus: { ...focus, missing: about('Vote', txn) } };
+  return {
+    ...abort,
+    ...whyUnanswered(at, { peers }),
+    text,
+    title: 'Timeout: abort',
+    focus: { ...focus, missing: about('Vote', txn) },
+  };
 }
 
 /** A database decides on a question, or on the answer to its own. */
@@ -164,7 +174,12 @@ export function ofExchange(at: AtStep<Decision>): Telling | undefined {
       text: say`${who} <now>${now}</now>. It ${outcome}s transaction ${txn} and unlocks its data.`,
       title: 'The doubt ends',
     };
-  const text = say`${who} has missed the decision${onTransaction(txn, past)}, and asks around. It <now>${now}</now>, and ${outcome}s without the coordinator.`;
+  const isMissed = stepsOf(txn, at).decisions.some(({ process }) => isCoordinator(process));
+  const start = isMissed
+    ? say`${who} has missed the decision${onTransaction(txn, past)}, and asks around.`
+    : say`The coordinator has made no decision${onTransaction(txn, past)}, so ${who} asks around.`;
+  const learns = isMissed ? now : say`learns that ${trigger.from} has ${outcome === 'abort' ? 'aborted' : 'committed'}`;
+  const text = say`${start} It <now>${learns}</now>, and ${outcome}s without the coordinator.`;
   return { ...answer, text, title: 'A database knows', weight: 'key' };
 }
 

@@ -9,11 +9,13 @@ import {
   type AtStep,
   type FoundStep,
   inReach,
+  isCut,
   narration,
   type Occasion,
   stateIn,
   statesIn,
   type Telling,
+  withStatus,
 } from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { triggerOf } from '../../common/past-events.ts';
@@ -197,7 +199,9 @@ function ofInquiry({ event, who, world, past }: AtEvent<'send'>): Telling | unde
     ({ to, type, loss }) => type === 'Decision' && waiting.includes(to) && !loss,
   );
   const answersInDoubt = peerAnswer(state, { inDoubt: true, committed: false }) !== null;
-  if (isComing || asked.some((id) => answersInDoubt || !waiting.includes(id)))
+  // A coordinator that cannot be asked may still send its decision.
+  const isHeard = withStatus(now, 'up', [state.coordinator]).some((id) => !isCut(now, id, who));
+  if (isComing || isHeard || asked.some((id) => answersInDoubt || !waiting.includes(id)))
     return {
       text: say`${who} has heard no decision${onTransaction(txn, past)}, so it asks for it.`,
       title: 'A database asks',

@@ -12,7 +12,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { tellHeldUp } from '../../common/held-up.ts';
+import { whySilent } from '../../../story/why/holdup.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';
@@ -33,7 +33,8 @@ function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined
 }
 
 /** No event marks a picture that stands still, so it is told at the player's first input after the game has stalled. */
-function ofFreeze({ who, event, world, past }: AtEvent<'send'>): Telling | undefined {
+function ofFreeze(at: AtEvent<'send'>): Telling | undefined {
+  const { who, event, world, past } = at;
   if (event.type !== 'Input') return undefined;
   const [last] = stepsIn('show', past, { process: who, latest: 1 });
   const state = stateIn(player, world(), who);
@@ -41,8 +42,9 @@ function ofFreeze({ who, event, world, past }: AtEvent<'send'>): Telling | undef
   const overdue = event.at - last.at - stallTime(world());
   if (overdue < 0 || overdue >= state.options.inputs) return undefined;
   const text = say`The picture of ${who} has stood still at snapshot ${state.shown} for ${inMs(event.at - last.at, 0)}.`;
-  const obstacles = tellHeldUp(world(), who, [state.server], { past, since: last.id });
-  return { title: `${who} is frozen`, text: joined([text, obstacles || tellLostNext(past, last)]) };
+  const reason = whySilent(at, [state.server], 'message');
+  const cause = reason?.blames.length ? reason.why : tellLostNext(past, last);
+  return { ...reason, title: `${who} is frozen`, text: joined([text, cause]) };
 }
 
 /** Losses have moments only for the followed player, so the freeze of another would have no cause. */
