@@ -1,6 +1,7 @@
 /**
  * If a sentence blames faults for a wait or a timeout, then without them and their stand-ins the event does not happen,
- * or happens otherwise. A stand-in takes their place once they are gone. A fault that had struck first is none.
+ * or happens otherwise: the process does or hears something else, or its messages get past a dead end. A stand-in takes
+ * the place of the blamed faults once they are gone. A fault that had struck first is none.
  */
 import { describe, expect, it } from 'vitest';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
@@ -85,15 +86,27 @@ function timeoutsOf(run: Simulation, since: number): readonly Subject[] {
   });
 }
 
-/** All that the process does and hears during the wait, and at which times it sends something that reaches anybody. */
+/** All that the process does and hears during the wait. */
 function courseOf(run: Simulation, { lane, from, until }: Subject): string {
   const { trace } = run;
   const own = eventsIn(run, from, until).filter((id) => trace.lane(id) === lane && trace.kind(id) !== 'clock');
-  const delivered = eventsIn(run, from, until)
-    .filter((id) => trace.kind(id) === 'receive' && trace.from(id) === lane)
-    .map((id) => trace.at(trace.cause(id)));
-  const times = [...new Set(delivered)].sort((a, b) => a - b);
-  return [...own.map((id) => `${trace.at(id)} ${trace.kind(id)} ${trace.word(id)}`), ...times].join();
+  return own.map((id) => `${trace.at(id)} ${trace.kind(id)} ${trace.word(id)}`).join();
+}
+
+/** For each step that the process's messages have led to: whether any message of that step has arrived. */
+function stepsOf(run: Simulation, { lane, from, until }: Subject): ReadonlyMap<string, boolean> {
+  const { trace } = run;
+  const caused = new Set<number>();
+  const steps = new Map<string, boolean>();
+  const keyOf = (send: number) => `${trace.from(send)} ${trace.at(send)}`;
+  for (const id of eventsIn(run, from, until)) {
+    const kind = trace.kind(id);
+    if (!caused.has(trace.cause(id)) && !(kind === 'send' && trace.lane(id) === lane)) continue;
+    caused.add(id);
+    if (kind === 'send' && !steps.has(keyOf(id))) steps.set(keyOf(id), false);
+    if (kind === 'receive' && trace.from(id) !== trace.to(id)) steps.set(keyOf(trace.cause(id)), true);
+  }
+  return steps;
 }
 
 /** Whether the process had lost a message before the blamed faults began. Earlier tries than the told one do not count. */
@@ -108,11 +121,13 @@ function hadLostBefore(run: Simulation, { lane, ...wait }: Subject, { blames, se
 
 function isCause(run: Simulation, subject: Subject, said: Said): boolean {
   const course = courseOf(run, subject);
+  const deadEnds = [...stepsOf(run, subject)].flatMap(([step, hasArrived]) => (hasArrived ? [] : step));
   let [other, blames] = [run, said.blames];
   while (blames.length > 0) {
     const faults = other.scenario.faults.filter((_, index) => !blames.includes(index));
     other = runToEnd({ ...other.scenario, faults }, run.protocol);
-    if (courseOf(other, subject) !== course) return true;
+    const steps = stepsOf(other, subject);
+    if (courseOf(other, subject) !== course || deadEnds.some((step) => steps.get(step))) return true;
     blames = hadLostBefore(run, subject, said) ? [] : (subject.say(other)?.blames ?? []);
   }
   return false;

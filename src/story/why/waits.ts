@@ -94,15 +94,25 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
   return setbacks.map((one) => asStop(past, one, exchange, wayTo));
 }
 
-/** A message to a server that has crashed since it got the request comes too late anyway. */
+/**
+ * A crash of a server that had the request is the cause if it comes before the loss of a message to that server.
+ * So it is after the loss of a part of its broadcast, since the rest may have been enough.
+ */
 function asStop(past: Past, setback: Setback, exchange: Exchange, wayTo: (send?: EventId) => readonly EventId[]) {
   const { trace } = past;
-  const request = wayTo(setback.send).findLast((send) => trace.to(send) === setback.lane);
-  const arrival = exchange.get(request ?? -1);
-  if (arrival === undefined || !isArrival(trace, arrival)) return setback;
-  const changes = changesOf(trace, setback.lane, exchange.get(setback.send ?? -1));
-  const crash = changes.find((id) => id > arrival && trace.kind(id) === 'crash');
-  return crash === undefined ? setback : stopOf(past, crash, request);
+  const { send } = setback;
+  if (send === undefined) return setback;
+  const crashOf = (server: number, upTo?: EventId) => {
+    const request = wayTo(send).findLast((one) => trace.to(one) === server);
+    const arrival = exchange.get(request ?? -1);
+    if (arrival === undefined || !isArrival(trace, arrival)) return undefined;
+    const crash = changesOf(trace, server, upTo).find((id) => id > arrival && trace.kind(id) === 'crash');
+    return crash === undefined ? undefined : stopOf(past, crash, request);
+  };
+  const isPart = sendsOf(trace, send).some(
+    (one) => one !== send && trace.word(one) === trace.word(send) && isArrival(trace, exchange.get(one)),
+  );
+  return crashOf(setback.lane, exchange.get(send)) ?? (isPart ? crashOf(trace.from(send)) : undefined) ?? setback;
 }
 
 /** A datagram is lost halfway. It is no cause of a timeout that it would not have come in time for. */

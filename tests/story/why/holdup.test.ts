@@ -60,6 +60,21 @@ describe('why an operation waits', () => {
     expect(holdup(`${COMMIT}; @100ms crash T1`, 200)).toEqual(['T1 crashed before answering.', 'crash']);
   });
 
+  it('names the crash of a proposer, and not the acceptor that it could have done without', () => {
+    const text =
+      'consensus clients=1 duration=1s; network delay=10ms; @100ms C1 write x=red; @0s cut P1->A3; @125ms wipe P1';
+    expect(holdup(text, 200)).toEqual(['P1 crashed before answering.', 'wipe']);
+  });
+
+  it('does not say that a server crashed before answering if its answer was lost', () => {
+    const text =
+      'multi-paxos duration=1s; network delay=20ms; set requestTimeout=350ms; set S1 electionTimeout=150ms; @250ms C1 write x=1';
+    expect(holdup(`${text}; @280ms isolate C1; @450ms crash S1`, 590)).toEqual([
+      'The answer from S1 was lost on a cut link.',
+      'isolate',
+    ]);
+  });
+
   it('says why a transaction failed', () => {
     expect(holdup(`${COMMIT}; @80ms cut S1->T1`, 600)).toEqual([
       'A message from S1 to T1 was lost on a cut link.',
