@@ -4,7 +4,8 @@ import { memoize } from '../core/base/memoize.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import type { Micros, TrueTime } from '../core/model/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
-import { adjacentMoment, chapterAt, isChapterComplete, keyMoment } from '../story/moments/moments.ts';
+import { adjacentStop } from '../story/history/stops.ts';
+import { chapterAt, isChapterComplete, keyMoment } from '../story/moments/moments.ts';
 import { endOf } from '../story/view/first-view.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { plannedRun } from './live.ts';
@@ -51,8 +52,8 @@ export function* stepMoment(session: SessionStore, direction: 1 | -1, options: S
 function* adjacentTime(session: SessionStore, start: SessionNow, direction: 1 | -1): Pieces<TrueTime> {
   yield* completeChapter(session, start);
   const { simulation } = session.getState();
-  const moment = yield* adjacentMoment(plannedRun(session.getState()), start.cursor, direction);
-  return moment?.at ?? (direction > 0 ? simulation.reached : 0);
+  const stop = yield* adjacentStop(plannedRun(session.getState()), start.cursor, direction);
+  return stop ?? (direction > 0 ? simulation.reached : 0);
 }
 
 /**

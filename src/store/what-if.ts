@@ -9,7 +9,7 @@ import type { TimeSpan } from '../story/view/time-span.ts';
 import { clampView } from '../story/view/view.ts';
 import type { Lineage } from './lineage.ts';
 import type { LiveState } from './live.ts';
-import { type Notice, nextNotice } from './notice.ts';
+import { type Notice, nextNotice, OFFER_UNDO } from './notice.ts';
 import { runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 
 /** The run before the edit. */
@@ -61,6 +61,6 @@ export function restoreReference(state: WhatIf): Partial<Restored> {
     selection: undefined,
     comparing: undefined,
     hover: undefined,
-    notice: nextNotice(notice, strings.backToOld, 'undo'),
+    notice: nextNotice(notice, strings.backToOld, OFFER_UNDO),
   };
 }

@@ -1,12 +1,13 @@
 /** A newcomer makes several edits at one instant. */
 import type { Locator } from '@playwright/test';
-import { expect, known, more, onStage, test, time } from './lab.ts';
+import { expect, known, more, onStage, pauseHere, test, time } from './lab.ts';
 
 test.use({ viewport: { width: 375, height: 667 } });
 
 test('the leader crashes, and its entry reaches only one follower', async ({ page }) => {
   await page.goto('./#/raft/start-up~moment=6');
   await expect(page.getByTestId('moment')).toContainText('S4 appends');
+  await pauseHere(page);
   const at = await time(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   // The figure picks the nearest line itself, whichever element is on top.

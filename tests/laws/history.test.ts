@@ -7,8 +7,8 @@ import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, rewind, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { setCast } from '../../src/store/cast-edits.ts';
+import { historyOf, historyUpTo } from '../../src/story/history/history.ts';
 import { lengthened } from '../../src/story/longer-run.ts';
-import { historyOf, historyUpTo } from '../../src/story/moments/history.ts';
 import { allMoments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
@@ -22,8 +22,10 @@ const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const EDITS = 5;
 
 const rowsBefore = (run, end) =>
-  historyUpTo(historyOf(run, atOnce(allMoments(run))), end - 1).map(
-    ({ at, kind, title, text, repeats }) => `${at} ${kind} ${title}: ${text} ${repeats.length}`,
+  historyUpTo(historyOf(run, atOnce(allMoments(run))), end - 1).map(({ at, kind, text, fate, note, times, moments }) =>
+    [at, kind, text, fate?.text, note, times, ...moments.filter((one) => one.at < end).map((one) => one.text)].join(
+      ' ',
+    ),
   );
 
 const runOfTry = (protocol, source, tried) => runToEnd(triedScenario(source, tried, () => protocol).value, protocol);

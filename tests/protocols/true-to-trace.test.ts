@@ -213,7 +213,7 @@ set chatter=false
 @500ms trigger S3 timer=local
 @550ms trigger S1 timer=local
 rule on-send "clock + -1"`,
-    /Equal numbers/,
+    /each count their own event as 1/,
     /did not cause it/,
   ],
   [

@@ -1,28 +1,30 @@
-/** The history that the session holds: past the planned end, across chapters, and in short rows. */
+/** The history that the session holds: past the planned end, and across chapters. */
 
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { addFault } from '../../src/store/edits.ts';
-import { partsUpTo } from '../../src/store/history-parts.ts';
 import { createSession } from '../../src/store/session/session.ts';
-import { historyOf, historyUpTo } from '../../src/story/moments/history.ts';
+import { shownHistory } from '../../src/store/shown-history.ts';
+import { historyOf, historyUpTo } from '../../src/story/history/history.ts';
 import { allMoments } from '../../src/story/moments/moments.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { liveSession } from '../support/live-session.ts';
 
 const open = (text) => liveSession(scenarioOf(text));
 
+const plain = ({ moments, ...row }) => ({ ...row, moments: moments.map(({ text }) => text) });
+
 function shown(session) {
-  const { history, cursor } = session.getState();
-  return partsUpTo(history.parts, cursor).flatMap(({ rows }) => historyUpTo(rows, cursor));
+  const { simulation, history, cursor } = session.getState();
+  return shownHistory(simulation, history, cursor).rows.map(plain);
 }
 
 /** The rows of the same scenario, if it were written with all the time that it has been watched. */
 function written(session) {
   const { simulation, cursor } = session.getState();
   const run = runToEnd({ ...simulation.scenario }, simulation.protocol);
-  return historyUpTo(historyOf(run, atOnce(allMoments(run))), cursor);
+  return historyUpTo(historyOf(run, atOnce(allMoments(run))), cursor).map(plain);
 }
 
 describe('past the planned end', () => {
@@ -35,8 +37,8 @@ describe('past the planned end', () => {
   }
 
   it('lists an election and a restart', () => {
-    const titles = shown(watched(LATE_ELECTION, 2_000_000).session).flatMap(({ at, title }) =>
-      at > 1_000_000 ? title : [],
+    const titles = shown(watched(LATE_ELECTION, 2_000_000).session).flatMap(({ at, text }) =>
+      at > 1_000_000 ? text : [],
     );
     expect(titles).toEqual(expect.arrayContaining([expect.stringMatching(/is leader/), 'S4 restarts']));
   });
@@ -78,7 +80,7 @@ describe('past the planned end', () => {
 
 describe('in a run of several chapters', () => {
   const LONG = 'raft seed=42 clients=0 processes=9 duration=48s\n@1s..2s crash S1\n@47s crash S2';
-  const crashes = (session) => shown(session).flatMap(({ title }) => (/crashes/.test(title) ? title : []));
+  const crashes = (session) => shown(session).flatMap(({ text }) => (/crashes/.test(text) ? text : []));
 
   it('tells the earlier ones when they are asked for', () => {
     const link = scenarioOf(LONG);
@@ -98,18 +100,4 @@ describe('in a run of several chapters', () => {
     expect(session.getState().history.parts.length).toBe(2);
     expect(shown(session)).toMatchObject(written(session));
   });
-});
-
-it('finds the titles that do not tell a row from the others', () => {
-  const { session } = open('raft seed=42 duration=1s\n@400ms crash S1\n@500ms C1 write x=1\n@600ms..700ms crash S4');
-  session.seek(1_000_000);
-  const isVague = (title) => shown(session).flatMap((row) => (title.test(row.title) ? row.isTitleVague : []));
-  expect(isVague(/A message is lost/)).toContain(true);
-  expect(isVague(/crashes|C1: /)).toEqual([false, false, false]);
-  const counting = open('vector duration=1s\n@10ms trigger S1 timer=local\n@20ms trigger S1 timer=local');
-  counting.session.seek(30_000);
-  expect(shown(counting.session).map(({ title, isTitleVague }) => [title, isTitleVague])).toEqual([
-    ['S1 counts', false],
-    ['S1 counts', true],
-  ]);
 });

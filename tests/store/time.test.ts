@@ -59,7 +59,7 @@ describe('a press', () => {
   it('is refused at the limit of a run, which is not at rest', () => {
     const { session, crash } = open(600_000_000, 'ping-heartbeat processes=2 duration=600s');
     expect(awaitsUser(session.getState())).toBe(false);
-    expect(crash('S1')).toMatchObject({ past: [], notice: { offers: 'start again' } });
+    expect(crash('S1')).toMatchObject({ past: [], notice: { offers: 'restart' } });
     session.seek(599_000_000);
     expect(crash('S1').past).toHaveLength(1);
   });

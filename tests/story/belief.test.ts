@@ -1,7 +1,7 @@
 /** A pressed process says what it believes, and the history tells what a reader would miss. */
 import { describe, expect, it } from 'vitest';
 import { beliefOf } from '../../src/story/belief.ts';
-import { historyOf } from '../../src/story/moments/history.ts';
+import { historyOf } from '../../src/story/history/history.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { listedTitle } from '../../src/story/title.ts';
 import { runText } from '../support/gallery-run.ts';
@@ -12,7 +12,7 @@ const PHI = 'phi-accrual duration=40s;set period=500ms firstEstimate=500ms accep
 
 function rowsOf(text: string): readonly string[] {
   const told = run(text);
-  return historyOf(told, moments(told)).map((row) => row.text);
+  return historyOf(told, moments(told)).flatMap((row) => row.moments.map(({ text }) => text));
 }
 
 describe('a belief', () => {

@@ -28,6 +28,7 @@ const EXCEPTIONS = {
   'app/tools/site-search/entries.ts': 'search terms',
   'app/tools/site-search/terms.ts': 'search terms',
   'store/in-english.ts': 'adds the mark',
+  'store/session/time-region.ts': 'labels of a picture in the docs',
 };
 
 function englishIn(node, isShown = false): readonly string[] {

@@ -5,7 +5,7 @@ import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { answerLines } from '../../src/media/answer-text.ts';
 import type { Answer } from '../../src/story/answer/answer.ts';
-import { historyOf } from '../../src/story/moments/history.ts';
+import { historyOf, type Row } from '../../src/story/history/history.ts';
 import { allMoments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 
@@ -16,7 +16,11 @@ export function toldLines(run: Simulation, answer: Answer): readonly string[] {
 }
 
 function rowsOf(run: Simulation): readonly string[] {
-  return historyOf(run, atOnce(allMoments(run))).map(({ at, text }) => `${timeText(at)}: ${withNames(run, text)}`);
+  // A row's sentences stand above the picture while it is current.
+  return historyOf(run, atOnce(allMoments(run)))
+    .flatMap((row): readonly Pick<Row, 'at' | 'text'>[] => (row.moments.length > 0 ? row.moments : [row]))
+    .sort((a, b) => a.at - b.at)
+    .map(({ at, text }) => `${timeText(at)}: ${withNames(run, text)}`);
 }
 
 /** Every sentence that the player has, also between the moments. */

@@ -52,7 +52,7 @@ export function Notices() {
               {strings.undo}
             </Button>
           )}
-          {notice.offers === 'start again' && (
+          {notice.offers === 'restart' && (
             <Button look="plain" onClick={goToStart}>
               {startAgain}
             </Button>

@@ -130,9 +130,14 @@ export function kebabCase(text: string): string {
 }
 
 /** A full stop inside a quotation ends no sentence. */
+const SENTENCE_END = /(?<=\. |。)(?![^“]*”)/;
+
+export function splitSentences(text: string): readonly string[] {
+  return text.split(SENTENCE_END).map((one) => one.trim());
+}
+
 export function firstSentences<Given extends Words>(words: Given, most: number): Like<Given> {
-  const end = /(?<=\. |。)(?![^“]*”)/;
-  const kept = rewritten(words, (text) => text.split(end, most).join('').trim());
+  const kept = rewritten(words, (text) => text.split(SENTENCE_END, most).join('').trim());
   if (!(kept instanceof Said)) return kept;
   // A `Said` gives a `Said`.
   return new Said({ ...kept, parts: kept.parts.filter((one) => kept.text.includes(one)) }) as Like<Given>;

@@ -6,12 +6,11 @@ import { msText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { answerLines, baselineLines } from '../../media/answer-text.ts';
 import type { Answer } from '../../story/answer/answer.ts';
+import { historyOf, historyUpTo, type ShownRow } from '../../story/history/history.ts';
 import { aboutOf } from '../../story/moments/about.ts';
 import { focusOf } from '../../story/moments/focus.ts';
-import { requestRows } from '../../story/moments/history.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { allMoments, keyMoment } from '../../story/moments/moments.ts';
-import { singleCalls } from '../../story/moments/own-calls.ts';
 import { withNames } from '../../story/names.ts';
 import { ordersText } from '../../story/orders/tell-orders.ts';
 import { tellRun } from '../../tell/tell-run.ts';
@@ -28,20 +27,22 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
   const { story = atOnce(storyOf(run)), answer = atOnce(tellRun(run, { answer: {} })).answer, withFocus } = options;
   const { title, moments, outcome, map } = story;
   const all = atOnce(allMoments(run));
-  const numbered = moments.map(({ at, title, text }, index) => {
-    const moment = present(all[index], 'moment');
-    const colour = index === moments.length - 1 ? ` (${outcome.doubt ?? outcome.result})` : '';
-    const repeats = moment.repeats?.length ? ` (and ${moment.repeats.length} more like it)` : '';
-    const details = withFocus ? [focusText(run, moment), aboutText(run, moment)] : [];
-    const below = [text, ...details].flatMap((line) => (line ? `   ${line}` : []));
-    return { at, lines: [`${index + 1}. ${msText(at)}: ${title}${repeats}${colour}`, ...below] };
+  const tellMoment = (moment: Moment) => ({
+    number: `${all.indexOf(moment) + 1}.`,
+    below: [present(moments[all.indexOf(moment)], 'moment').text, ...(withFocus ? detailsOf(run, moment) : [])],
   });
-  // The history also has the requests that are no moments.
-  const requests = requestRows(singleCalls(run), all).map(({ at, text }) => ({
-    at,
-    lines: [`-  ${msText(at)}: ${withNames(run, text)}`],
-  }));
-  const told = [...requests, ...numbered].sort((a, b) => a.at - b.at).flatMap((row) => row.lines);
+  const rows = historyUpTo(historyOf(run, all), run.reached).flatMap((row) => rowLines(run, row, tellMoment));
+  // The outcome, and an author's sentence for the start, have no event.
+  const [first = [], last = []] = [true, false].map((isStart) =>
+    all.flatMap((moment, index) => {
+      const isOutcome = index === all.length - 1;
+      if (moment.event !== undefined || isOutcome === isStart) return [];
+      const { number, below } = tellMoment(moment);
+      const colour = isOutcome ? ` (${outcome.doubt ?? outcome.result})` : '';
+      return [`${number} ${msText(moment.at)}: ${moments[index]?.title}${colour}`, ...indented(below)];
+    }),
+  );
+  const told = [...first, ...rows, ...last];
   const lines = [
     title,
     '',
@@ -53,6 +54,35 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
   if (map !== undefined) lines.push('', ...mapLines(run, map));
   // Titles and values come from links, and must not control the terminal.
   return `${lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')}\n`;
+}
+
+type TellMoment = (moment: Moment) => { readonly number: string; readonly below: readonly string[] };
+
+/** A row has the number of the moment at its time. Its later moments, such as a request's steps, stand inside it. */
+function rowLines(run: Simulation, row: ShownRow, tell: TellMoment): readonly string[] {
+  const { at, text, isOwnText, fate, note = '', times, steps } = row;
+  const own = row.moments.find((moment) => moment.at === at);
+  const { number = '- ', below = [] } = own ? tell(own) : {};
+  const words = isOwnText ? text : withNames(run, text);
+  const inner = row.moments
+    .filter((moment) => moment !== own)
+    .flatMap((moment) => {
+      const told = tell(moment);
+      const step = steps.find((one) => one.at === moment.at)?.text ?? moment.title;
+      return [`${told.number} ${msText(moment.at)}: ${withNames(run, step)}`, ...indented(told.below)];
+    });
+  return [
+    `${number} ${msText(at)}: ${words}${times > 1 ? ` ×${times}` : ''}${fate ? ` (${fate.text})` : ''}`,
+    ...indented([note && `(${withNames(run, note)})`, ...below.filter((line) => line !== `${words}.`), ...inner]),
+  ];
+}
+
+function indented(lines: readonly string[]): readonly string[] {
+  return lines.flatMap((line) => (line ? `   ${line}` : []));
+}
+
+function detailsOf(run: Simulation, moment: Moment): readonly string[] {
+  return [focusText(run, moment), aboutText(run, moment)];
 }
 
 function mapLines(run: Simulation, { text, note, rows }: FaultMap): readonly string[] {

@@ -2,9 +2,9 @@
 import { say } from '#say';
 
 export const localEvent = (process: string, before: number, value: number) =>
-  say`${process} had counted to ${before}. Its local step is event ${value}.`;
+  say`${process} had counted to ${before}. Its local step is <now>event ${value}</now>.`;
 export const sendEvent = (process: string, before: number, value: number) =>
-  say`${process} had counted to ${before}. Its send event is ${value}, and the message carries the ${value}.`;
+  say`${process} had counted to ${before}. Its send event is ${value}, and the message <now>carries the ${value}</now>.`;
 export const receiveEvent = (process: string, before: number, received: number, value: number) =>
   say`${process} had counted to ${before}. The message says ${received}. So the receive event is <now>max(${before}, ${received}) + 1 = ${value}</now>.`;
 export const ignoresNumber = (process: string, before: number, received: number, value: number) =>

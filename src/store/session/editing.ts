@@ -1,4 +1,4 @@
-/** What an edit does to the session's data. What it does to time is in `chart.ts`. */
+/** What an edit does to the session's data. What it does to time is in `time-region.ts`. */
 
 import * as strings from '#strings/notices.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
@@ -10,11 +10,10 @@ import { endOf } from '../../story/view/first-view.ts';
 import { clampView, dragHorizon, shownWindow } from '../../story/view/view.ts';
 import { placeEdit } from '../copy.ts';
 import type { Edit } from '../edits.ts';
-import { withPress } from '../history-parts.ts';
 import { limitText } from '../in-english.ts';
 import { newLineage } from '../lineage.ts';
 import { isAtLimit, plannedRun } from '../live.ts';
-import { type Notice, nextNotice } from '../notice.ts';
+import { type Notice, nextNotice, OFFER_RESTART, OFFER_UNDO } from '../notice.ts';
 import { refusalText } from '../refusal.ts';
 import { afterEdit, type StepOptions } from '../undo.ts';
 import { mayHide } from './hidden-result.ts';
@@ -78,7 +77,7 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
   const { cursor, reference } = state;
   const base = isExact ? plannedRun(state) : state.simulation;
   if (actsAt !== undefined && isAtLimit(base) && Math.min(actsAt, cursor) >= endOf(base))
-    return fail(nextNotice(state.notice, strings.nothingAfterLimit(timeText(endOf(base))), 'start again'));
+    return fail(nextNotice(state.notice, strings.nothingAfterLimit(timeText(endOf(base))), OFFER_RESTART));
   const changed = changedScenario(base, event);
   if (!changed.ok) return fail(nextNotice(state.notice, changed.error));
   const { scenario, lineage, openCopy } = placeEdit(state, base, changed.value, event.tried !== undefined);
@@ -105,7 +104,6 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
     ...clampView(simulation, state),
     notice: says === undefined ? editNotice(state.notice, simulation, label, replacedFrom) : saying(state.notice, says),
     ...((deselects === true || (deselects && state.selection?.kind === deselects)) && NOTHING_SELECTED),
-    ...(isNow && { history: withPress(state.history, simulation, actsAt ?? 0) }),
   };
   return ok(showing(state, event, edited));
 }
@@ -127,14 +125,14 @@ function changedScenario({ scenario, protocol }: Simulation, { change, label }: 
 }
 
 function saying(last: Notice | undefined, text: string | false): Notice | undefined {
-  return text === false ? undefined : nextNotice(last, text, 'undo');
+  return text === false ? undefined : nextNotice(last, text, OFFER_UNDO);
 }
 
 function editNotice(last: Notice | undefined, run: Simulation, label: string, replacedFrom?: TrueTime): Notice {
   const text = replacedFrom === undefined ? label : strings.recomputed(label, timeText(replacedFrom));
   const limit = limitText(run);
   return {
-    ...nextNotice(last, limit === undefined ? text : joined([asSentence(text), limit]), 'undo'),
+    ...nextNotice(last, limit === undefined ? text : joined([asSentence(text), limit]), OFFER_UNDO),
     isSpokenOnly: limit === undefined,
   };
 }
@@ -152,7 +150,7 @@ export function replace(
     ...opened,
     speed: state.speed,
     ...afterEdit(state, opened.simulation, label, { ...options, lineage }),
-    notice: nextNotice(state.notice, label, 'undo'),
+    notice: nextNotice(state.notice, label, OFFER_UNDO),
   };
 }
 

@@ -1,15 +1,14 @@
 /** The session's events that change its data, and no mode. Each function gives the change. */
 
-import type { TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { paired, type Selection } from '../../story/view/selection.ts';
 import { revealing, type TimeSpan } from '../../story/view/time-span.ts';
 import { choosing, type ViewState } from '../../story/view/view.ts';
-import { partsUpTo } from '../history-parts.ts';
 import { plannedRun, watchedAt } from '../live.ts';
 import { nextNotice } from '../notice.ts';
 import type { Recording } from '../recording.ts';
+import { firstToldTime } from '../shown-history.ts';
 import { SPEEDS } from '../speeds.ts';
 import { compute, computeReference } from './moving.ts';
 import type { Change, SessionData, Stretch } from './state.ts';
@@ -73,7 +72,7 @@ export const UPDATES = {
   takeTold: (_: State, told: Partial<Pick<State, 'told' | 'chapter' | 'history' | 'heldSentence'>>): Change => told,
   /** Asks for the chapter of the history before those that are shown. */
   showEarlier: ({ history, cursor }: State): Change => {
-    const from: TrueTime | undefined = history && partsUpTo(history.parts, cursor)[0]?.from;
+    const from = firstToldTime(history, cursor);
     return history && from ? { history: { ...history, wantedAt: from - 1 } } : {};
   },
 } as const;

@@ -23,6 +23,7 @@ function labelOf(run: Simulation, index: number): string {
     index,
     fault,
     phase: 'begin',
+    start: event,
     event: ['crash', 'pause', 'restart'].includes(fault.kind) ? event + 1 : event,
     events: [],
   });

@@ -38,6 +38,13 @@ export function* markedMoments(
     .filter(({ at, marks }) => at === run.reached || !marks?.some(({ kind }) => kind === 'skip'));
 }
 
+/** Whether the author's marks keep Next from stopping at this time, and so take its rows from the history. */
+export function isSkipped(run: Simulation, at: TrueTime): boolean {
+  const marks = momentMarks(run);
+  if (marks.some((one) => one.kind === 'skip' && one.at === at)) return true;
+  return marks.some((one) => one.kind === 'only' && one.at <= at) && !stopsOf(run).some((one) => one.at === at);
+}
+
 /** The lab's latest sentence up to `at`, unless the author has added a later moment. */
 export function latestMarked(run: Simulation, told: Moment | undefined, at: TrueTime): Moment | undefined {
   const stop = stopsOf(run).findLast((one) => one.at <= at && one.at > (told?.at ?? -1));

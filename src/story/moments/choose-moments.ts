@@ -4,6 +4,7 @@
  */
 
 import type { TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { stagesOf, statedMatches, successOf } from '../goal.ts';
@@ -11,7 +12,7 @@ import { originOf } from '../origin.ts';
 import { isFirstDifference } from './decision-telling.ts';
 import { faultOccurrencesAt, isRequired } from './fault-occurrences.ts';
 import type { Moment } from './moment.ts';
-import { singleCalls } from './own-calls.ts';
+import { type Call, callBehind, callsOf } from './own-calls.ts';
 import { sentenceKinds, subjectOf } from './sentence-kind.ts';
 
 /** The time from one fault or single request to the next. Each starts a new story. */
@@ -20,12 +21,10 @@ interface Episode {
   readonly told: string[];
   /** By kind and subject: how often such a sentence has come. */
   readonly counts: Map<string, number>;
-  /** By kind and subject: the times at which a moment's like has come again. */
-  readonly repeats: Map<string, TrueTime[]>;
+  /** The kinds and subjects of its moments. */
+  readonly subjects: Set<string>;
   /** The turns that may still be told. */
   turnsLeft: number;
-  /** It has no moment yet but its cause. */
-  isSilent: boolean;
 }
 
 /** Turns that an episode may tell: at its start, and at least after each key moment or harm. */
@@ -37,51 +36,72 @@ const ROUTINE = 3;
 
 export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly Moment[] {
   const { stops, until } = preparedStops(run);
-  const calls = singleCalls(run);
-  const sent = new Set(calls.flatMap(({ at, isSent }) => (isSent ? at : [])));
-  const required = new Set(
-    [...calls.filter(({ isOwn }) => isOwn), ...statedMatches(run), ...stagesOf(run)].map(({ at }) => at),
-  );
+  const { sent, required } = requiredTimes(run);
   const kindOf = sentenceKinds(run);
   const told = new Set<string>();
+  /** By kind and values, since the last fault: the times at which a moment has come again. */
+  const repeats = new Map<string, TrueTime[]>();
+  const isFirstStep = firstSteps();
   const chosen: Moment[] = [];
   let episode = newEpisode();
   let before = episode;
   for (const moment of all) {
-    const { at, event = 0, weight } = moment;
+    const { at, event = 0, weight, said } = moment;
     const isFault = faultOccurrencesAt(run, at).some((one) => isRequired(run, one));
     if (isFault || sent.has(at)) [before, episode] = [episode, newEpisode()];
+    if (isFault) repeats.clear();
     const kind = kindOf(moment);
     const like = `${kind} ${subjectOf(run, moment)}`;
-    const count = episode.told.filter((one) => one === kind).length;
+    const same = [kind, ...said.data].join();
     episode.counts.set(like, (episode.counts.get(like) ?? 0) + 1);
+    const call = weight === 'detail' ? undefined : callBehind(run, event);
     const isCause = isFault || required.has(at);
     const isDue = isCause || moment.result === 'broken' || (hasDeparted(run) && isFirstDifference(run, event));
     const past = {
-      count,
+      count: episode.told.filter((one) => one === kind).length,
       isTold: told.has(kind),
-      isRepeated: episode.repeats.has(like),
+      isRepeated: episode.subjects.has(like),
       before: before.counts.get(like),
     };
-    const isChosen = at < until ? stops.includes(at) : isDue || isNews(moment, episode, past);
-    if (!isChosen && !originOf(run).keyTimes?.includes(at)) {
-      if (weight !== 'detail') episode.repeats.get(like)?.push(at);
+    // The steps of a recurring request are told once in a run.
+    const isRoutine = repeats.has(same) || (call?.isSingle === false && weight !== 'harm' && past.isTold);
+    const isWanted = call?.isOwn ? isFirstStep(call, kind) : !isRoutine && isNews(moment, episode, past);
+    if (!(at < until ? stops.includes(at) : isDue || isWanted) && !originOf(run).keyTimes?.includes(at)) {
+      if (weight !== 'detail') repeats.get(same)?.push(at);
       continue;
     }
-    const repeats: TrueTime[] = [];
-    chosen.push({ ...moment, repeats });
-    episode.repeats.set(like, repeats);
+    const again: TrueTime[] = [];
+    chosen.push({ ...moment, repeats: again });
+    repeats.set(same, again);
+    episode.subjects.add(like);
     episode.told.push(kind);
     told.add(kind);
-    episode.isSilent &&= isCause;
     if (weight === 'key' || weight === 'harm') episode.turnsLeft = Math.max(episode.turnsLeft, TURNS.afterKey);
-    else if (!isCause) episode.turnsLeft -= 1;
+    else if (!isCause && !call?.isOwn) episode.turnsLeft -= 1;
   }
   return chosen;
 }
 
+/** When single requests are `sent`, and when the user's own are sent or answered or a goal is reached. */
+function requiredTimes(run: Simulation): Record<'sent' | 'required', ReadonlySet<TrueTime>> {
+  const timesOf = (events: readonly (EventId | undefined)[]) =>
+    events.flatMap((id) => (id === undefined ? [] : run.trace.at(id)));
+  const singles = callsOf(run).filter(({ isSingle }) => isSingle);
+  const own = timesOf(singles.flatMap(({ isOwn, invoke, answer }) => (isOwn ? [invoke, answer] : [])));
+  return {
+    sent: new Set(timesOf(singles.map(({ invoke }) => invoke))),
+    required: new Set([...own, ...[...statedMatches(run), ...stagesOf(run)].map(({ at }) => at)]),
+  };
+}
+
+/** Tells whether a request has a step of this kind for the first time. */
+function firstSteps(): (call: Call, kind: string) => boolean {
+  const seen = new Set<string>();
+  return ({ invoke }, kind) => seen.size < seen.add(`${invoke} ${kind}`).size;
+}
+
 function newEpisode(): Episode {
-  return { told: [], counts: new Map(), repeats: new Map(), turnsLeft: TURNS.first, isSilent: true };
+  return { told: [], counts: new Map(), subjects: new Set(), turnsLeft: TURNS.first };
 }
 
 /** What is known of a sentence's kind. */
@@ -96,7 +116,7 @@ interface Past {
   readonly isRepeated: boolean;
 }
 
-function isNews({ weight }: Moment, { turnsLeft, isSilent }: Episode, past: Past): boolean {
+function isNews({ weight }: Moment, { turnsLeft }: Episode, past: Past): boolean {
   const { count, before = 0, isTold, isRepeated } = past;
   switch (weight) {
     case 'harm':
@@ -106,7 +126,7 @@ function isNews({ weight }: Moment, { turnsLeft, isSilent }: Episode, past: Past
     case 'turn':
       return count === 0 && (isTold ? before < ROUTINE && turnsLeft >= ROOM_FOR_OLD_TURN : turnsLeft > 0);
     case 'detail':
-      return isSilent && count === 0 && before === 0 && !isTold;
+      return false;
   }
 }
 

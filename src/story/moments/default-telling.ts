@@ -14,6 +14,7 @@ import { topicsOf } from '../../core/sim/goal/goal-situation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Telling } from '../../core/sim/protocol/telling.ts';
 import { endsOf, handlerOf } from '../find-messages.ts';
+import { beginsFact } from '../history/facts.ts';
 import { faultOccurrencesAt } from './fault-occurrences.ts';
 import { fittingAt } from './fit.ts';
 import { causeText, tellHandler, tellRestart } from './handler-telling.ts';
@@ -34,7 +35,10 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
   switch (event.kind) {
     case 'step': {
       const sentence = isUntold ? protocol.sentence(event) : undefined;
-      if (sentence === undefined) return undefined;
+      if (sentence === undefined) {
+        const fact = beginsFact(simulation, event.id) && protocol.sentence(event);
+        return fact ? { text: fromTrace(asSentence(fact)), weight: 'detail' } : undefined;
+      }
       // A changed disk is the news of a restart, and not the role.
       const { cause } = event;
       if (cause !== undefined && trace.kind(cause) === 'restart' && tellRestart(simulation, trace.seen(cause)))
@@ -51,7 +55,9 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
       const text = () => (isAnswer ? answerText : requestText)(trace, event.operation);
       if (isUntold || isOwn()) return { text: text(), weight: isAnswer ? 'key' : 'turn' };
       const isInGoal = protocol.situations.some(({ goal }) => goal && topicsOf(goal).includes(event.kind));
-      return isInGoal ? { text: text(), weight: 'detail' } : undefined;
+      return isInGoal || (!isAnswer && beginsFact(simulation, event.id))
+        ? { text: text(), weight: 'detail' }
+        : undefined;
     }
     case 'restart':
       return isUntold ? tellRestart(simulation, event) : undefined;
@@ -139,7 +145,9 @@ export function defaultTitle(simulation: Simulation, event: TraceEvent): Words {
     case 'invoke':
       return operationText(trace.asked(event.operation));
     case 'respond':
-      return strings.answerTo(operationText(trace.asked(event.operation)));
+      return (trace.answered(event.operation)?.status === 'ok' ? strings.answerTo : strings.noSuccess)(
+        operationText(trace.asked(event.operation)),
+      );
     case 'step':
       return `${process}: ${event.name === 'role' ? event.detail.role : event.name}`;
     default:

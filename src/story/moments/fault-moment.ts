@@ -32,13 +32,10 @@ export function faultMoment(
   const unsaid = occurrences.filter((occurrence) => !isToldBy(run, occurrence, other));
   const next = other?.weight === 'detail' && unsaid.length === occurrences.length ? undefined : other;
   const changes = unsaid.filter(
-    (occurrence) =>
-      occurrence.phase !== 'loss' && !isSuperseded(run, occurrence, occurrences) && !isTwin(run, occurrence, unsaid),
+    (occurrence) => !isSuperseded(run, occurrence, occurrences) && !isTwin(run, occurrence, unsaid),
   );
-  const loss = unsaid.find(({ phase }) => phase === 'loss');
-  const first = changes.length > 0 ? momentOfOccurrences(run, changes, told, !next && !loss) : undefined;
-  const last = loss && momentOfOccurrences(run, [loss], told, false);
-  const main = [next, first, last].find((one) => one?.weight === 'harm') ?? next ?? first ?? last;
+  const first = changes.length > 0 ? momentOfOccurrences(run, changes, told, !next) : undefined;
+  const main = [next, first].find((one) => one?.weight === 'harm') ?? next ?? first;
   if (main === undefined) return undefined;
   const more = faults.length - occurrences.filter(isStart).length;
   const isOneKind = occurrences.every(({ fault }) => fault.kind === occurrences[0]?.fault.kind);
@@ -46,21 +43,17 @@ export function faultMoment(
   // A process that sends and then crashes is told in that order.
   const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
   const inOrder = (own: Words | undefined) => (isEarlier ? [next?.said, own, group] : [own, group, next?.said]);
-  const words = fittingAt(
-    run,
-    main.at,
-    [...inOrder(first?.said), last?.said],
-    [...inOrder(tellOccurrences(run, changes)), last?.said],
-    [listTitles(run, changes), group, (next ?? last)?.said],
-  );
+  const words = fittingAt(run, main.at, inOrder(first?.said), inOrder(tellOccurrences(run, changes)), [
+    listTitles(run, changes),
+    group,
+    next?.said,
+  ]);
   const { isEdited, ownFaults } = originOf(run);
   const isClick = isEdited && main.weight === 'turn' && changes.some(({ index }) => ownFaults.includes(index));
   const { title } = (isClick && first) || main;
-  const lost = last === main ? [] : (last?.focus?.sends ?? []);
-  const focus = lost.length > 0 ? { ...main.focus, sends: [...(main.focus?.sends ?? []), ...lost] } : main.focus;
   const weight = main.weight === 'detail' && first ? 'turn' : main.weight;
   // Only the main sentence has its marks in the picture.
-  return { ...main, ...worded(withPhrases(words, main.said.phrases)), title, focus, faults, weight };
+  return { ...main, ...worded(withPhrases(words, main.said.phrases)), title, faults, weight };
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */
@@ -147,7 +140,7 @@ export function faultsOf(run: Simulation, occurrences: readonly FaultOccurrence[
 /** An action is told by what it causes. Any other fault only by a sentence that says that it covers it. */
 function isToldBy(run: Simulation, occurrence: FaultOccurrence, other: Moment | undefined): boolean {
   const { fault, phase } = occurrence;
-  if (other === undefined || phase === 'moot' || phase === 'loss') return false;
+  if (other === undefined || phase === 'moot') return false;
   const isHere = !('process' in fault) || fault.process === other.process;
   if (fault.kind !== 'hold' && isAction(run, fault) && isHere) return true;
   return other.covers?.(fault) === true && !tellFault(run, occurrence).isUnusual;

@@ -2,7 +2,6 @@
 import { present } from '../../core/base/assert.ts';
 import { memoize } from '../../core/base/memoize.ts';
 import type { Fault, TrueTime } from '../../core/model/scenario.ts';
-import { payloadOf } from '../../core/model/trace/payload.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
@@ -17,8 +16,9 @@ import { unsentBy } from '../staging/tell-staged.ts';
 export interface FaultOccurrence {
   readonly index: number;
   readonly fault: Fault;
-  /** `loss`: the first message, other than routine, that a crash or cut of the user's destroys. */
-  readonly phase: 'begin' | 'end' | 'moot' | 'loss';
+  readonly phase: 'begin' | 'end' | 'moot';
+  /** The event that records it. */
+  readonly start: EventId;
   /** The event that shows it best, such as the crash or the loss. */
   readonly event: EventId;
   /** That event and the others that only record the fault. */
@@ -32,20 +32,21 @@ const SMALLEST_GROUP = 4;
 const MAX_READ = 4_000;
 const RECORDS: readonly EventKind[] = ['crash', 'restart', 'pause', 'resume', 'clock'];
 
-const occurrencesByTime = memoize(findOccurrences);
+/** In the order of their `start`. */
+export const faultOccurrences = memoize((run: Simulation): readonly FaultOccurrence[] => {
+  const { trace, scenario } = run;
+  const starts = scenario.faults.length === 0 ? [] : [...eventsOfKind(trace, 'fault'), ...eventsOfKind(trace, 'moot')];
+  return starts.sort((a, b) => a - b).flatMap((id) => occurrencesOf(run, id));
+});
+
+const occurrencesByTime = memoize((run: Simulation) => {
+  // At one instant, those that do nothing are told last.
+  const all = faultOccurrences(run).toSorted((a, b) => Number(a.phase === 'moot') - Number(b.phase === 'moot'));
+  return Map.groupBy(all, ({ event }) => run.trace.at(event));
+});
 
 export function faultOccurrencesAt(run: Simulation, at: TrueTime): readonly FaultOccurrence[] {
   return occurrencesByTime(run).get(at) ?? [];
-}
-
-function findOccurrences(run: Simulation): ReadonlyMap<TrueTime, readonly FaultOccurrence[]> {
-  const { trace, scenario } = run;
-  const byTime = new Map<TrueTime, readonly FaultOccurrence[]>();
-  if (scenario.faults.length === 0) return byTime;
-  for (const id of [...eventsOfKind(trace, 'fault'), ...eventsOfKind(trace, 'moot')])
-    for (const occurrence of occurrencesOf(run, id))
-      byTime.set(trace.at(occurrence.event), [...(byTime.get(trace.at(occurrence.event)) ?? []), occurrence]);
-  return byTime;
 }
 
 function occurrencesOf(run: Simulation, id: EventId): readonly FaultOccurrence[] {
@@ -58,6 +59,7 @@ function occurrencesOf(run: Simulation, id: EventId): readonly FaultOccurrence[]
     index,
     fault,
     phase,
+    start: id,
     event,
     events,
   });
@@ -70,20 +72,7 @@ function occurrencesOf(run: Simulation, id: EventId): readonly FaultOccurrence[]
   const events = [id];
   for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MAX_READ; next += 1)
     if (trace.cause(next) === id && RECORDS.includes(trace.kind(next))) events.push(next);
-  const own = occurrence(
-    isBegin ? 'begin' : 'end',
-    events.findLast((one) => trace.kind(one) !== 'clock') ?? id,
-    events,
-  );
-  const isFollowed = isBegin && originOf(run).ownFaults.includes(index);
-  const loss = isFollowed ? firstVictim(run, fault, id) : undefined;
-  return loss === undefined ? [own] : [own, occurrence('loss', loss)];
-}
-
-function firstVictim({ trace, protocol }: Simulation, fault: Fault, begin: EventId): EventId | undefined {
-  const isHit = isLostTo(trace, fault);
-  const isRoutine = (send: EventId) => protocol.isRoutine?.(trace.word(send), payloadOf(trace, send));
-  return firstLoss(trace, begin, (id) => isHit(id) && !isRoutine(trace.cause(id)) && !isSpareCopy(trace, id));
+  return [occurrence(isBegin ? 'begin' : 'end', events.findLast((one) => trace.kind(one) !== 'clock') ?? id, events)];
 }
 
 /** Whether the event loses a copy of a message that has already arrived. */
@@ -135,7 +124,7 @@ export function likeFaults(run: Simulation, index: number): readonly number[] {
 /** Whether the story must stop here. The actions of a gallery run are its workload, and compete like other events. */
 export function isRequired(run: Simulation, { index, fault, phase }: FaultOccurrence): boolean {
   const group = groupOf(run, index);
-  if (phase === 'loss' || isOneOfMany(run, index)) return false;
+  if (isOneOfMany(run, index)) return false;
   if (phase === 'end') return group.length === 1;
   return group[0] === index && (originOf(run).ownFaults.includes(index) || !isAction(run, fault));
 }

@@ -1,52 +1,93 @@
-/** Finds when single requests are sent and answered. The story stops at both for the user's own. */
+/** Relates requests to their events: when each is sent and answered, and which steps it causes. */
 
 import { memoize } from '../../core/base/memoize.ts';
 import type { Request, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
-import { operationJobs } from '../../core/sim/define/work.ts';
+import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { originOf } from '../origin.ts';
 
 export interface Call {
-  readonly request: Request;
-  readonly event: EventId;
-  readonly at: TrueTime;
-  /** False for the answer. */
-  readonly isSent: boolean;
-  /** The request was added to a gallery run, chooses its server, or is in a run that is not from the gallery. */
+  readonly job: OperationJob;
+  /** undefined: its client has not begun it. */
+  readonly invoke: EventId | undefined;
+  readonly answer: EventId | undefined;
+  /** It has a line of its own in the scenario. The others recur. */
+  readonly isSingle: boolean;
+  /** A single request that was added to a gallery run, chooses its server, or is in a run that is not from the gallery. */
   readonly isOwn: boolean;
 }
 
 /** Single requests after so many are a workload, and not presses. */
-const MAX_TOLD = 100;
+const MAX_SINGLE = 100;
+/** A step is traced back to its request through at most this many causes. */
+const MAX_CAUSES = 200;
 
-export const singleCalls = memoize(findCalls);
+/** The requests that are due in the computed part of the run, in the order of time. */
+export const callsOf = memoize(findCalls);
 
-export function isOwnCall(run: Simulation, id: EventId): boolean {
-  return singleCalls(run).some(({ event, isOwn }) => isOwn && event === id);
+const callsByEvent = memoize(
+  (run: Simulation) =>
+    new Map(callsOf(run).flatMap((call) => [[call.invoke, call] as const, [call.answer, call] as const])),
+);
+
+/** The request that this event sends or answers. */
+export function callAt(run: Simulation, event: EventId): Call | undefined {
+  return ['invoke', 'respond'].includes(run.trace.kind(event)) ? callsByEvent(run).get(event) : undefined;
+}
+
+export function isOwnCall(run: Simulation, event: EventId): boolean {
+  return callAt(run, event)?.isOwn === true;
+}
+
+/** The request that an event is a step of. A server's timer begins something new, but a client's only retries. */
+export function callBehind(run: Simulation, event: EventId): Call | undefined {
+  const { trace } = run;
+  for (let id = event, left = MAX_CAUSES; id >= 0 && left > 0; id = trace.cause(id), left -= 1) {
+    if (trace.kind(id) === 'invoke' || (id === event && trace.kind(id) === 'respond')) return callAt(run, id);
+    if (trace.kind(id) === 'timer' && trace.lane(id) < trace.serverCount) return undefined;
+  }
+  return undefined;
 }
 
 function findCalls(run: Simulation): readonly Call[] {
   const { trace, scenario } = run;
-  const timeOf = ({ when }: Request) => ('at' in when ? when.at : Number.POSITIVE_INFINITY);
-  const requests = scenario.workload
-    .filter((one) => timeOf(one) <= run.reached)
-    .sort((a, b) => timeOf(a) - timeOf(b))
-    .slice(0, MAX_TOLD);
-  if (requests.length === 0) return [];
-  const { gallery, ownRequests } = originOf(run);
-  const jobs = operationJobs(run);
-  const byOperation = new Map(
-    requests.map((one) => [
-      jobs.findLast(({ process, from }) => process === one.client && from === timeOf(one))?.operation,
-      one,
-    ]),
+  const reached = Math.max(run.reached, 0);
+  if (scenario.workload.length + trace.operations.length === 0) return [];
+  const singles = Map.groupBy(
+    singleRequests(scenario.workload, reached),
+    ({ client, when }) => `${client} ${timeOf(when)}`,
   );
+  const { gallery, ownRequests } = originOf(run);
+  const events = eventsByOperation(trace);
+  // At one instant, single requests come after the recurring ones, since edits add them later.
+  const calls = operationJobs(run)
+    .filter(({ from }) => from <= reached)
+    .toReversed()
+    .map((job): Call => {
+      const due = singles.get(`${job.process} ${job.from}`) ?? [];
+      const place = due.findLastIndex(({ op, key }) => op === job.input.op && key === job.input.key);
+      const [request] = place < 0 ? [] : due.splice(place, 1);
+      const [invoke, answer] = events.get(job.operation) ?? [];
+      const isOwn = request !== undefined && (!gallery || request.via !== undefined || ownRequests.includes(request));
+      return { job, invoke, answer, isSingle: request !== undefined, isOwn };
+    });
+  return calls.reverse();
+}
+
+function singleRequests(workload: readonly Request[], until: TrueTime): readonly Request[] {
+  return workload
+    .filter(({ when }) => timeOf(when) <= until)
+    .sort((a, b) => timeOf(a.when) - timeOf(b.when))
+    .slice(0, MAX_SINGLE);
+}
+
+function timeOf(when: Request['when']): TrueTime {
+  return 'at' in when ? when.at : Number.POSITIVE_INFINITY;
+}
+
+function eventsByOperation(trace: Trace): ReadonlyMap<OperationJob['operation'], readonly EventId[]> {
   const { operations } = trace;
-  return trace.calls().flatMap((id) => {
-    const request = byOperation.get(operations[trace.subject(id)]);
-    if (request === undefined) return [];
-    const isOwn = gallery === undefined || request.via !== undefined || ownRequests.includes(request);
-    return { request, event: id, at: trace.at(id), isSent: trace.kind(id) === 'invoke', isOwn };
-  });
+  return Map.groupBy(trace.calls(), (id) => operations[trace.subject(id)]);
 }

@@ -29,6 +29,8 @@ const QUOTED_LABEL = 40;
 export interface FaultWords {
   readonly title: Words;
   readonly text: Words;
+  /** Its words in the history, if `text` is too long for that or says too little. */
+  readonly row?: Words | undefined;
   /** A second sentence, for a fault that has its moment to itself. */
   readonly remark?: Words | false;
   /** Faults of one instant with the same function share a sentence. */
@@ -49,11 +51,34 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
   if (phase === 'end') return ofEnd(run, occurrence);
   if (phase === 'begin' && repeatsCut(run, occurrence))
     return { title: titles.staysCut, text: strings.cutAgain, isUnusual: true };
-  const words =
+  const words: FaultWords =
     trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : ofBegin(run, occurrence);
-  if (hitsMany(fault)) return { ...words, text: joined([words.text, strings.soDoMore]), isUnusual: true };
+  if (hitsMany(fault)) {
+    const andMore = (text: Words) => joined([text, strings.soDoMore]);
+    return { ...words, text: andMore(words.text), row: words.row && andMore(words.row), isUnusual: true };
+  }
   const unsent = trace.kind(event) === 'crash' ? tellUnsent(run, fault) : undefined;
   return unsent ? { title: words.title, text: unsent, isUnusual: true } : words;
+}
+
+function ofPartition(groups: readonly (readonly ProcessId[])[]): FaultWords {
+  const [one = [], other = []] = groups;
+  if (groups.length > 2) return { title: titles.partition, text: strings.cutIntoParts(groups.length) };
+  const [few, many] = one.length <= other.length ? [one, other] : [other, one];
+  return {
+    title: titles.partition,
+    text: strings.partitioned(one, other),
+    row: strings.areSplitOff(few, few.length, many),
+  };
+}
+
+function ofTrigger(run: Simulation, fault: Extract<Fault, { kind: 'trigger' }>): FaultWords {
+  const { process } = fault;
+  if (isAction(run, fault))
+    return { title: titles.acts(process), text: strings.isPrompted(process, actionTitle(run, fault)) };
+  const timer = timerTitle(run, fault);
+  const words = shared(titles.timerFires, strings.firesEarly, process);
+  return { ...words, remark: strings.timerIs(timer), row: strings.isFiredEarly(timer, process) };
 }
 
 function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
@@ -71,11 +96,8 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
         isUnusual: !isPlainRestart(run, occurrence),
       };
     }
-    case 'partition': {
-      const [one = [], other = [], ...more] = fault.groups.map((group) => presentIn(run, group, occurrence.event));
-      const text = more.length === 0 ? strings.partitioned(one, other) : strings.cutIntoParts(fault.groups.length);
-      return { title: titles.partition, text };
-    }
+    case 'partition':
+      return ofPartition(fault.groups.map((group) => presentIn(run, group, occurrence.event)));
     case 'isolate':
       return shared(titles.isCutOff(fault.process), strings.isolated, fault.process);
     case 'cut':
@@ -104,15 +126,14 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
     case 'corrupt':
       return shared(titles.lies(fault.process), strings.lies, fault.process);
     case 'trigger':
-      return isAction(run, fault)
-        ? { title: titles.acts(fault.process), text: strings.isPrompted(fault.process, actionTitle(run, fault)) }
-        : {
-            ...shared(titles.timerFires, strings.firesEarly, fault.process),
-            remark: strings.timerIs(timerTitle(run, fault)),
-          };
+      return ofTrigger(run, fault);
     case 'drop':
     case 'lose':
-      return { title: titles.messageLost, text: strings.isDropped(messageAt(run, fault.message)) };
+      return {
+        title: titles.messageLost,
+        text: strings.isDropped(messageAt(run, fault.message)),
+        row: strings.drops(messageAt(run, fault.message)),
+      };
     case 'duplicate':
       return { title: titles.messageDuplicated, text: strings.isDuplicated(messageAt(run, fault.message)) };
     case 'delay':
@@ -250,7 +271,7 @@ function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: W
   const links = linksCutBy(fault, lanes);
   const isHealed = rest === '' || (fault.kind !== 'partition' && !links.some(staysCut));
   const text = isHealed ? healed : joined([links.every(staysCut) ? strings.nothingHeals : strings.partlyHeals, rest]);
-  return { title: isHealed ? titles.reconnected : titles.cutEnds, text, isUnusual: rest !== '' };
+  return { title: rest === '' ? titles.reconnected : titles.cutEnds, text, isUnusual: rest !== '' };
 }
 
 function shared(title: Words, tell: NonNullable<FaultWords['shared']>, process: ProcessId): FaultWords {

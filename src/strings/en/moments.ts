@@ -46,6 +46,7 @@ export const stopsAtGoal = 'The run stops at its goal.';
 export const restartChanges = (process: string, field: string, from: string, to: string) =>
   say`${process} restarts, and its saved ${field} goes from ${from} to ${to}.`;
 export const answerTo = (request: string) => say`Answer: ${request}`;
+export const noSuccess = (request: string) => say`No success: ${request}`;
 export const requestOf = (number: string, client: string) => `request ${number} of ${client}`;
 export const atSameTime = (titles: readonly Words[]) => say`At the same time, ${list(titles)}.`;
 export const rightAfter = (step: string) => say`Right after: ${step}.`;

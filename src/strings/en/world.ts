@@ -21,6 +21,11 @@ export const hitsAgain = (process: string) => say`Another fault hits ${process},
 export const endsUnnoticed = (process: string) => say`A fault of ${process} ends, but that changes nothing now.`;
 export const partitioned = (one: readonly string[], other: readonly string[]) =>
   say`The network is cut: it separates ${list(one)} from ${list(other)}.`;
+export const areSplitOff = (few: readonly string[], count: number, others: readonly string[]) =>
+  say`${list(few)} ${count === 1 ? 'is' : 'are'} cut off from ${list(others)}.`;
+export const isFiredEarly = (timer: string, process: string) =>
+  say`The timer “${timer}” of ${process} is made to fire.`;
+export const drops = (message: Words) => say`The network drops ${message}.`;
 export const cutAgain = 'Another fault cuts the same links, so they stay cut.';
 export const cutIntoParts = (count: number) => say`The network is cut into ${count} parts.`;
 export const isolated = (names: readonly string[], count: number) =>

@@ -23,7 +23,7 @@ describe('the answer to an edit of Raft', () => {
       '@226ms..2.226s pause S1',
       /every majority now needs the slow S2/,
     ],
-    [ONE_WRITE, '@219ms isolate S1', /from C1 to S1 is lost on the cut link.*C1 asks S1, gets no answer/s],
+    [ONE_WRITE, '@219ms isolate S1', /S1 is cut off from everybody.*C1 asks S1, gets no answer/s],
     [WRITES, '@2s..3s cut C1-S4', /send C1 back to it/],
     [textOf('raft/start-up'), '@165ms..3.165s cut S1-S4', /S1 cannot hear the leader S4 over the cut link/],
     [

@@ -124,13 +124,12 @@ break one-round-of-epochs`);
   });
 
   it('tell the first loss in a scenario of one’s own', () => {
-    const { moments, effects } = story(`two-phase-commit duration=3s
+    const { effects } = story(`two-phase-commit duration=3s
 network delay=10..30ms
 @50ms C1 write x=1
 @80ms..700ms isolate S2
 @82ms..1.582s crash T1`);
-    for (const { text } of [moments.find(({ faults }) => faults.includes(0)), effects[0]])
-      expect(text).toContain('“prepare x=1” from Coordinator to Database 2 is lost');
+    expect(effects[0].text).toContain('“prepare x=1” from Coordinator to Database 2 is lost');
   });
 });
 

@@ -1,12 +1,12 @@
 /** What has happened up to the playhead. A selected process leaves only its own rows. */
 
-import { type KeyboardEvent, memo, type RefObject, useDeferredValue, useId, useLayoutEffect, useRef } from 'react';
+import { ArrowDown } from 'lucide-react';
+import { type KeyboardEvent, type RefObject, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/run-history.ts';
-import type { Size } from '../../../core/base/geometry.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import type { ToldRow } from '../../../tell/tell-history.ts';
+import type { ShownRow } from '../../../story/history/history.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { useSize } from '../../../views/ui/use-size.ts';
@@ -14,25 +14,22 @@ import { session, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { ShowsPress } from '../../document/session/use-selected.ts';
 import { ProcessWait } from '../effects/process-wait.tsx';
-import { Unbroken } from '../picture/unbroken.tsx';
 import styles from './history.module.css';
+import { Row } from './row.tsx';
 import { useHistory } from './use-history.ts';
 
 interface HistoryProps {
   readonly className?: string | undefined;
-  /** Up to so many last rows have their sentence. The others have their title, and the sentence's start if that is vague. */
-  readonly sentences?: number;
-  /** So many rows of one line come before any whole sentence. */
-  readonly leastRows?: number | undefined;
-  /** Another history on the page is read aloud, and has all rows and the selected process's belief. */
+  /** It has room for what the selected process believes. */
+  readonly hasBelief?: boolean;
+  /** Another history on the page is read aloud, and has all rows. */
   readonly isCopy?: boolean;
 }
 
-/** The height of a row of one line, and what a sentence of four lines adds to it, px. */
-const ROW = 24;
-const SENTENCE = 52;
 /** These fill the list on most screens. */
 const LAST_ROWS = 12;
+/** A list that is scrolled this far from its end has been scrolled by its reader, px. */
+const AWAY = 12;
 
 export function History(props: HistoryProps) {
   return (
@@ -42,26 +39,23 @@ export function History(props: HistoryProps) {
   );
 }
 
-function Rows({ className, sentences = 0, leastRows = 3, isCopy = false }: HistoryProps) {
+function Rows({ className, hasBelief = false, isCopy = false }: HistoryProps) {
   const process = useSession(({ selection }) => (selection?.kind === 'process' ? selection.process : undefined));
   const { rows: all, from = 0 } = useHistory(process) ?? {};
   // A press ends a selection, and does not wait for the earlier rows that come back with that.
   const isBrief = useDeferredValue(process) !== process || isCopy;
   const rows = isBrief ? all?.slice(-LAST_ROWS) : all;
+  const tabStop = rows?.find((row) => row.isCurrent) ?? rows?.at(-1);
   const named = useNames();
   const protocol = useSession((state) => state.simulation.protocol.id);
   // While the run is paused, the player's sentence is announced.
   const isSpoken = useSession((state) => state.playing) && !isCopy;
   const isOutdated = useSession((state) => state.isDragging);
   const box = useRef<HTMLDivElement>(null);
-  const size = useSize(box);
-  const unfold = useScrolling(box, size, rows, from);
-  // The latest sentence is above the picture too, so in little room more rows are worth more.
-  const whole = size ? Math.min(sentences, Math.floor((size.height - leastRows * ROW) / SENTENCE)) : sentences;
-  const hasBelief = process !== undefined && rows !== undefined && sentences > 0;
+  const { isAway, follow, onScroll, unfold } = useScrolling(box, rows, from);
   return (
     <div className={classes(styles.history, className)}>
-      {hasBelief && <Belief process={process} />}
+      {hasBelief && process !== undefined && rows !== undefined && <Belief process={process} />}
       <div
         ref={box}
         className={styles.rows}
@@ -71,8 +65,8 @@ function Rows({ className, sentences = 0, leastRows = 3, isCopy = false }: Histo
         aria-relevant="additions"
         tabIndex={-1}
         data-stale={isOutdated}
-        data-tight={whole < sentences && whole < 1}
         onKeyDown={moveFocus}
+        onScroll={onScroll}
       >
         {from === 0 && rows?.length === 0 && <p className={styles.empty}>{strings.nothingYet}</p>}
         <ol lang={langOf(`protocol:${protocol}`)}>
@@ -80,50 +74,88 @@ function Rows({ className, sentences = 0, leastRows = 3, isCopy = false }: Histo
             <Earlier from={from} isLatest={rows?.length === 0} onPress={unfold} />
           )}
           {rows?.map((row, index) => (
-            <Row
-              key={`${row.at} ${row.title}`}
-              at={row.at}
-              kind={row.kind}
-              title={named(row.title)}
-              sentence={row.isOwnText ? row.text : named(row.text)}
-              isTitleVague={row.isTitleVague}
-              times={row.repeats.length + 1}
-              isWhole={rows.length - index <= whole}
-              isLatest={index === rows.length - 1}
-            />
+            <Row key={keyOf(rows, index)} {...propsOf(row, named)} isTabStop={row === tabStop} />
           ))}
         </ol>
       </div>
+      {isAway && (
+        <button type="button" className={styles.toLatest} onClick={follow}>
+          <ArrowDown size={14} aria-hidden="true" />
+          {strings.showLatest}
+        </button>
+      )}
     </div>
   );
 }
 
-/** Keeps the latest row in view. Returns what asks for the rows before `from`. */
-function useScrolling(
-  box: RefObject<HTMLElement | null>,
-  size: Size | undefined,
-  rows: readonly ToldRow[] | undefined,
-  from: TrueTime,
-): () => void {
+/** Equal requests may be due at one instant. */
+function keyOf(rows: readonly ShownRow[], index: number): string {
+  const { at, text } = rows[index] ?? {};
+  return `${at} ${text} ${rows.slice(0, index).filter((one) => one.at === at && one.text === text).length}`;
+}
+
+function propsOf(row: ShownRow, named: (text: string) => string) {
+  const { at, kind, about, text, isOwnText, fate, note, steps, times, isCurrent } = row;
+  return {
+    at,
+    kind,
+    about,
+    times,
+    isCurrent,
+    goesTo: kind === 'request' ? (steps.at(-1)?.at ?? at) : at,
+    text: isOwnText ? text : named(text),
+    fate: fate?.text,
+    tone: fate?.tone,
+    note: note && named(note),
+    steps: isCurrent ? steps.map((step) => named(step.text)).join('\n') : '',
+  };
+}
+
+/** Keeps the end in view, unless the reader has scrolled away from it. `unfold` asks for the rows before `from`. */
+function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRow[] | undefined, from: TrueTime) {
+  const size = useSize(box);
+  const [isAway, setAway] = useState(false);
   const unfoldedAt = useRef(Number.POSITIVE_INFINITY);
-  // More time or a repeat gives new rows that read the same, and must not scroll.
-  const extent = rows && `${from} ${rows.length} ${rows.at(-1)?.text}`;
+  // A count that grows changes no row's height.
+  const extent = rows && [from, rows.length, ...rows.slice(-LAST_ROWS).map(heightKey)].join();
+  const edit = useSession(({ past, opening }) => `${opening} ${past.length}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a press must see its row
+  useLayoutEffect(() => setAway(false), [edit]);
   useLayoutEffect(() => {
     if (!extent || !size || !box.current) return;
     // Rows that were asked for are shown from their end, which leads on to those that the user has seen.
     const seen = [...box.current.querySelectorAll<HTMLElement>('[data-at]')].find(
       ({ dataset }) => Number(dataset.at) >= unfoldedAt.current,
     );
-    unfoldedAt.current = Number.POSITIVE_INFINITY;
-    if (seen) seen.scrollIntoView({ block: 'nearest' });
-    else box.current.scrollTop = box.current.scrollHeight;
-  }, [box, extent, size]);
-  return () => {
-    // Its button may go away.
-    (box.current?.querySelector<HTMLElement>('[data-at] button') ?? box.current)?.focus({ preventScroll: true });
-    unfoldedAt.current = from;
-    session.showEarlier();
+    if (seen && from < unfoldedAt.current) {
+      unfoldedAt.current = Number.POSITIVE_INFINITY;
+      seen.scrollIntoView({ block: 'nearest' });
+    } else if (!isAway) box.current.scrollTop = box.current.scrollHeight;
+  }, [box, extent, size, isAway, from]);
+  const lastTop = useRef(0);
+  return {
+    isAway,
+    follow: () => {
+      box.current?.focus({ preventScroll: true });
+      setAway(false);
+    },
+    onScroll: () => {
+      const { scrollTop = 0, scrollHeight = 0, clientHeight = 0 } = box.current ?? {};
+      const isAtEnd = scrollHeight - scrollTop - clientHeight <= AWAY;
+      if (isAtEnd || scrollTop < lastTop.current) setAway(!isAtEnd);
+      lastTop.current = scrollTop;
+    },
+    unfold: () => {
+      // Its button may go away.
+      (box.current?.querySelector<HTMLElement>('[data-at] button') ?? box.current)?.focus({ preventScroll: true });
+      unfoldedAt.current = from;
+      session.showEarlier();
+    },
   };
+}
+
+function heightKey({ isCurrent, steps, note, fate }: ShownRow): string {
+  return `${isCurrent && steps.length} ${note?.length} ${fate?.text.length}`;
 }
 
 function Belief({ process }: { readonly process: ProcessId }) {
@@ -155,35 +187,6 @@ function Earlier({ from, isLatest, onPress }: EarlierProps) {
     </li>
   );
 }
-
-interface RowProps extends Pick<ToldRow, 'at' | 'kind' | 'title' | 'isTitleVague'> {
-  readonly sentence: string;
-  readonly times: number;
-  readonly isWhole: boolean;
-  readonly isLatest: boolean;
-}
-
-/** Its props are plain values, so an edit renders only the rows that it changes. */
-const Row = memo(function Row({ at, kind, title, sentence, isTitleVague, times, isWhole, isLatest }: RowProps) {
-  const start = sentence.startsWith(`${title} `) ? sentence.slice(title.length) : ` · ${sentence}`;
-  const hasStart = !isWhole && isTitleVague;
-  const id = useId();
-  const goThere = () => {
-    session.pause(at);
-  };
-  return (
-    <li data-at={at} data-kind={kind} data-latest={isLatest}>
-      <button type="button" tabIndex={isLatest ? undefined : -1} aria-describedby={id} onClick={goThere}>
-        {timeText(at)}
-      </button>{' '}
-      <span id={id} className={styles.words} data-clipped={hasStart}>
-        <Unbroken text={isWhole ? sentence : title} />
-        {hasStart && <span className={styles.start}>{start}</span>}
-      </span>{' '}
-      {times > 1 && <small>×{times}</small>}
-    </li>
-  );
-});
 
 /** The list is one stop of the Tab key. */
 function moveFocus(event: KeyboardEvent): void {

@@ -7,6 +7,8 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { SentencePart } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { whenMoved } from '../../../store/event-steps.ts';
+import { tellLoss } from '../../../story/moments/tell-fault.ts';
+import { withNames } from '../../../story/names.ts';
 import { eventSentence } from '../../../views/inspector/event-sentence.ts';
 import { verdictOn } from '../../../views/inspector/verdict.ts';
 import { session, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
@@ -46,10 +48,15 @@ export function Verdict({ event, other, children }: ComparedProps) {
 }
 
 export function StepSentence({ event, children }: StepProps) {
-  const { trace, protocol, scenario } = useSimulation();
+  const run = useSimulation();
+  const { trace, protocol, scenario } = run;
   const { moment } = useMoment();
   if (event >= trace.length || moment?.event === event) return children;
-  return <Words parts={[{ text: asSentence(eventSentence(trace, event, protocol, scenario)), color: undefined }]} />;
+  const text =
+    trace.kind(event) === 'lost'
+      ? withNames(run, String(tellLoss(run, event)))
+      : asSentence(eventSentence(trace, event, protocol, scenario));
+  return <Words parts={[{ text, color: undefined }]} />;
 }
 
 function Words({ parts }: { readonly parts: readonly SentencePart[] }) {

@@ -22,11 +22,6 @@ import { TryList } from './try-list.tsx';
 import { useGalleryRun } from './use-gallery-run.ts';
 import { useTries } from './use-guide.ts';
 
-/** So many of the history's latest rows have their whole sentence. */
-const SENTENCES = 2;
-/** Beside the introduction, a short history is calmer with titles only. */
-const ROWS_BEFORE_EDITS = 8;
-
 interface GuideProps {
   readonly hasTries?: boolean;
   /** The tries are folded, and the claims wait for the first edit. */
@@ -46,7 +41,7 @@ export function Guide({ hasTries = true, isForNewcomer = false }: GuideProps) {
   return (
     <div className={styles.guide}>
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
-      <History className={styles.history} sentences={SENTENCES} leastRows={isEdited ? undefined : ROWS_BEFORE_EDITS} />
+      <History className={styles.history} hasBelief />
       <div className={styles.result} tabIndex={-1} data-testid="result">
         {warning !== undefined && veil === undefined && <p className={styles.warning}>{warning}</p>}
         {veil === 'result' && hasTries && !isTried && <SkipButton />}

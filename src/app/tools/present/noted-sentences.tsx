@@ -5,8 +5,8 @@ import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import { sentenceAt } from '../../../draw/sentence-at.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
+import { adjacentStop } from '../../../story/history/stops.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
-import { adjacentMoment } from '../../../story/moments/moments.ts';
 import { momentShownAt } from '../../../story/moments/shown-moment.ts';
 import { useSimulation, useWithPlayhead } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
@@ -38,7 +38,7 @@ function* nextSentence(
   figure: string | undefined,
 ): Pieces<string> {
   if (at >= whole.reached) return '';
-  const next = (yield* adjacentMoment(whole, at, 1))?.at ?? whole.reached;
+  const next = (yield* adjacentStop(whole, at, 1)) ?? whole.reached;
   return textAt(whole, next, yield* momentShownAt(whole, next, outcome), figure);
 }
 

@@ -54,6 +54,9 @@ export function operationJobs({ scenario, trace }: RunSoFar): readonly Operation
   return jobs.sort((a, b) => a.from - b.from);
 }
 
+/** The steps with which a client stops waiting. `report` tells its user of a timeout. */
+const GIVING_UP = ['give-up', 'report'];
+
 function jobsOfClient(
   trace: Trace,
   process: ProcessId,
@@ -64,7 +67,7 @@ function jobsOfClient(
     events.filter((id) => trace.lanes[trace.lane(id)] === process).map((id) => trace.at(id));
   const crashes = timesOf(eventsOfKind(trace, 'crash'));
   const restarts = timesOf(eventsOfKind(trace, 'restart'));
-  const stops = [...crashes, ...timesOf(trace.steps('give-up'))].sort((a, b) => a - b);
+  const stops = [...crashes, ...GIVING_UP.flatMap((name) => timesOf(trace.steps(name)))].sort((a, b) => a - b);
   /** When a crash makes the client forget a request that was due at `at`. */
   const forgottenAt = (at: TrueTime) =>
     Math.max(at, crashes[restarts.filter((one) => one <= at).length] ?? Number.POSITIVE_INFINITY);

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { addFault } from '../../../../src/store/edits.ts';
-import { historyUpTo } from '../../../../src/story/moments/history.ts';
+import { shownHistory } from '../../../../src/store/shown-history.ts';
 import { openPage } from '../../../support/open-page.ts';
 
 async function load() {
@@ -116,13 +116,18 @@ it.each([
 
 it('a press has its row before the rest of the run is computed, and no answer until the result is shown', () => {
   const { session } = page;
-  const rows = () => historyUpTo(session.getState().history.parts[0].rows, AT);
+  const rows = () =>
+    shownHistory(session.getState().simulation, session.getState().history, AT).rows.map(({ at, kind, text }) => ({
+      at,
+      kind,
+      text,
+    }));
   session.open(page.run.scenario, page.run.protocol, AT);
   tell();
   page.editAt(AT, addFault({ kind: 'crash', process: 'S4', at: AT }), 'Crash');
   const first = rows();
   expect(session.getState().simulation.reached).toBe(AT);
-  expect(first.at(-1)).toMatchObject({ at: AT, kind: 'fault', title: 'S4 crashes' });
+  expect(first.at(-1)).toMatchObject({ at: AT, kind: 'fault', text: 'S4 crashes' });
   tell();
   expect(rows()).toEqual(first);
   expect(session.getState().told.answer).toBeUndefined();

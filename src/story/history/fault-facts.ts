@@ -1,0 +1,80 @@
+/** A row for each beginning and end of a fault, with the messages that it has cost. */
+
+import { asSaid } from '#say';
+import * as strings from '#strings/run-history.ts';
+import { partitionPoint } from '../../core/base/count-while.ts';
+import { keptIn, memoize } from '../../core/base/memoize.ts';
+import { joined } from '../../core/base/words.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { hitsMany } from '../../core/sim/staging/written.ts';
+import { type FaultOccurrence, faultOccurrences, isLostTo } from '../moments/fault-occurrences.ts';
+import { processesIn } from '../moments/labels.ts';
+import { type FaultWords, tellFault } from '../moments/tell-fault.ts';
+import { isAction } from '../origin.ts';
+import { type Fact, firstLine, otherLines } from './row.ts';
+
+/** The words for an end may need a replay, and stay the same while the run grows. */
+const knownWords = memoize((_: Scenario) => new Map<EventId, FaultWords>());
+
+export function faultFacts(run: Simulation): readonly Fact[] {
+  const { trace, scenario, reached } = run;
+  const occurrences = faultOccurrences(run).filter(
+    ({ fault, start }) => !isAction(run, fault) && trace.at(start) <= Math.max(reached, 0),
+  );
+  const uncounted = new Set(occurrences.length === 0 ? [] : eventsOfKind(trace, 'lost'));
+  return occurrences.map((occurrence): Fact => {
+    const { fault, phase, start, event, events } = occurrence;
+    // A dropped message is told as it was when the fault hit it.
+    const tell = () => tellFault(run, trace.kind(event) === 'lost' ? { ...occurrence, event: start } : occurrence);
+    const words = reached < 0 ? tell() : keptIn(knownWords(scenario), start, tell);
+    const said = words.row ?? words.text;
+    const costs = phase === 'begin' ? costsOf(run, occurrence, uncounted) : [];
+    const isEnd = phase === 'end' || (phase === 'begin' && fault.kind === 'restart');
+    return {
+      at: trace.at(start),
+      event: start,
+      kind: isEnd ? 'end' : 'fault',
+      about: fault.kind,
+      text: firstLine(said),
+      processes: processesIn(run, asSaid(words.text).data),
+      stop: trace.at(event),
+      growth: (at) => {
+        const count = partitionPoint(costs.length, (index) => (costs[index] ?? 0) <= at);
+        const tellCost = hitsMany(fault)
+          ? strings.messagesHit
+          : fault.kind === 'crash'
+            ? strings.lostAtIt
+            : strings.lost;
+        return { note: joined([otherLines(said), count > 0 && tellCost(count)]) || undefined };
+      },
+      tells: (one) => events.includes(one),
+    };
+  });
+}
+
+/** The times of the messages that it loses. Each is counted for the first fault that does, and taken from `uncounted`. */
+function costsOf(
+  { trace }: Simulation,
+  { fault, index }: FaultOccurrence,
+  uncounted: Set<EventId>,
+): readonly TrueTime[] {
+  if (hitsMany(fault)) return sendsHitBy(trace, index).map((send) => trace.at(send));
+  if (!['crash', 'cut', 'partition', 'isolate'].includes(fault.kind)) return [];
+  const lost = [...uncounted].filter(isLostTo(trace, fault));
+  for (const id of lost) uncounted.delete(id);
+  return lost.filter((id) => fault.kind === 'crash' || !isDown(trace, trace.to(id), id)).map((id) => trace.at(id));
+}
+
+const upsAndDowns = memoize((trace: Trace) =>
+  [...eventsOfKind(trace, 'crash'), ...eventsOfKind(trace, 'restart')].sort((a, b) => a - b),
+);
+
+function isDown(trace: Trace, lane: number, when: EventId): boolean {
+  const last = upsAndDowns(trace).findLast((id) => id < when && trace.lane(id) === lane);
+  return last !== undefined && trace.kind(last) === 'crash';
+}

@@ -1,0 +1,185 @@
+/** What has happened up to the playhead: the facts of the run, and the narrator's news (docs/dev/history.md). */
+
+import { asSentence, joined, splitSentences, withoutStop } from '../../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { stagesOf, statedMatches } from '../goal.ts';
+import { isSkipped } from '../marks/marked-moments.ts';
+import { aboutOf } from '../moments/about.ts';
+import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
+import { processesIn } from '../moments/labels.ts';
+import { type Moment, momentOfEvent } from '../moments/moment.ts';
+import { factsOf, inOrder } from './facts.ts';
+import type { Fact, Growth, RowKind } from './row.ts';
+
+/** A row for the whole run. */
+export interface Row extends Omit<Fact, 'tells' | 'stop'> {
+  /** The moments whose sentence is about it. */
+  readonly moments: readonly Moment[];
+  /** The routine steps of a request. */
+  readonly steps: readonly Step[];
+  /** The later times at which the same happens again. */
+  readonly repeats: readonly TrueTime[];
+  /** The narrator has added it. */
+  readonly isNews?: true;
+  /** The author has written `text`, so it has names and no ids. */
+  readonly isOwnText?: boolean;
+}
+
+export interface Step {
+  readonly at: TrueTime;
+  readonly text: string;
+}
+
+/** A row as it stands at the playhead. */
+export interface ShownRow extends Omit<Row, 'growth' | 'repeats'>, Growth {
+  /** How often it has happened. */
+  readonly times: number;
+  /** The sentence above the picture is about it. */
+  readonly isCurrent: boolean;
+}
+
+/** All rows of the run. `moments` may be those of some chapters only. The outcome is no row. */
+export function historyOf(run: Simulation, moments: readonly Moment[]): readonly Row[] {
+  const facts = factsOf(run).filter(({ at }) => !isSkipped(run, at));
+  const homes = Map.groupBy(
+    moments.filter(({ event }) => event !== undefined),
+    (moment) => homeOf(run, moment, facts),
+  );
+  const news = (homes.get(undefined) ?? []).map((moment) => newsRow(run, moment));
+  return joinedRepeats([...facts.map((fact) => factRow(run, fact, homes.get(fact) ?? [])), ...news].sort(inOrder));
+}
+
+/** News that read the same share a row, unless a fault lies between them. */
+function joinedRepeats(rows: readonly Row[]): readonly Row[] {
+  let faults = 0;
+  const groups = Map.groupBy(rows, (row) => {
+    if (row.kind === 'fault' || row.kind === 'end') faults += 1;
+    return row.isNews ? `${faults} ${row.text} ${row.growth(row.at).note}` : row;
+  });
+  return [...groups.values()].flatMap(([first, ...more]) => {
+    if (first === undefined || more.length === 0) return first ?? [];
+    const repeats = [...first.repeats, ...more.flatMap((row) => [row.at, ...row.repeats])];
+    return { ...first, repeats, moments: [first, ...more].flatMap((row) => row.moments) };
+  });
+}
+
+/** The history as it is known at `at`. With `process`, only its own rows. */
+export function historyUpTo(rows: readonly Row[], at: TrueTime, process?: ProcessId): readonly ShownRow[] {
+  const past = rows.filter((row) => row.at <= at);
+  // Among the rows of one instant, the one that has a sentence comes first.
+  const rankOf = (row: Row) => Math.max(2 * row.at, 2 * (row.moments.findLast((one) => one.at <= at)?.at ?? -1) + 1);
+  const current = past.reduce((best, row) => (best && rankOf(best) > rankOf(row) ? best : row), past[0]);
+  return past
+    .filter(({ processes }) => process === undefined || processes.includes(process))
+    .map((row) => {
+      const { growth, repeats, steps, ...rest } = row;
+      const times = 1 + repeats.filter((time) => time <= at).length;
+      return {
+        ...rest,
+        ...growth(at),
+        steps: steps.filter((step) => step.at <= at),
+        times,
+        isCurrent: row === current,
+      };
+    });
+}
+
+/** The fact that a moment only repeats, or of which it is a routine step. undefined: it is news. */
+function homeOf(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
+  const { at, event = 0, weight, result, why } = moment;
+  const find = (...kinds: readonly RowKind[]) =>
+    facts.find((fact) => fact.at <= at && kinds.includes(fact.kind) && fact.tells(event));
+  if (isGoal(run, at)) return undefined;
+  if (result === 'broken') return facts.find((fact) => fact.kind === 'harm' && fact.at === at);
+  // A routine step is a moment only because a fault shares its instant.
+  const isRoutine = withoutFaults(run, moment).weight === 'detail' && moment.ownText === undefined;
+  const isFaultNow = (fact: Fact) => fact.at === at && ['fault', 'end'].includes(fact.kind);
+  const fault = find('fault', 'end') ?? (isRoutine && weight !== 'harm' ? facts.findLast(isFaultNow) : undefined);
+  if (fault !== undefined || weight === 'harm') return fault;
+  const isCall = ['invoke', 'respond'].includes(run.trace.kind(event));
+  const isFired = (fact: Fact) =>
+    fact.about === 'trigger' && fact.at === at && fact.processes.includes(moment.process ?? '');
+  return (
+    find('lead') ??
+    facts.find(isFired) ??
+    (why && !isCall ? undefined : weight === 'key' && !isCall ? find('request') : find('request', 'requests'))
+  );
+}
+
+function factRow(run: Simulation, { tells, stop: _, ...fact }: Fact, moments: readonly Moment[]): Row {
+  const isRequest = fact.kind === 'request' || fact.kind === 'requests';
+  const isStep = ({ event = 0, ownText }: Moment) => ownText || !['invoke', 'respond'].includes(run.trace.kind(event));
+  const steps = isRequest
+    ? moments.filter(isStep).map((one) => ({ at: one.at, text: one.ownText ?? lineOf(run, one) }))
+    : [];
+  const [own] = isRequest ? [] : moments;
+  // What a process does when its timer is made to fire is no news of its own.
+  const deed = own && !tells(own.event ?? 0) && fact.about === 'trigger' && asSentence(lineOf(run, own));
+  const remark = own?.ownText ?? joined([deed, own?.why && asSentence(own.why)]).toString();
+  return {
+    ...fact,
+    processes: [...new Set([...fact.processes, ...moments.flatMap((one) => processesOf(run, one))])],
+    moments,
+    steps,
+    repeats: [],
+    growth: (at) => {
+      const grown = fact.growth(at);
+      return own && remark && own.at <= at ? { ...grown, note: joined([remark, grown.note]) } : grown;
+    },
+  };
+}
+
+function newsRow(run: Simulation, moment: Moment): Row {
+  const { at, event = 0, weight, ownText, repeats = [] } = moment;
+  const text = ownText ?? (isGoal(run, at) ? moment.text : lineOf(run, moment));
+  // A harm is not told without its reason.
+  const rest = weight === 'harm' && joined(sentencesOf(run, moment).filter((one) => !text.includes(withoutStop(one))));
+  const note = ownText === undefined && (moment.why ? asSentence(moment.why) : rest);
+  return {
+    at,
+    event,
+    kind: weight === 'harm' ? 'harm' : 'news',
+    text,
+    isNews: true,
+    isOwnText: ownText !== undefined,
+    processes: processesOf(run, moment),
+    moments: [moment],
+    steps: [],
+    repeats,
+    growth: () => ({ note: String(note || '') || undefined }),
+  };
+}
+
+/** Longer words give way to a title that has a process as its subject. */
+const LONGEST_LINE = 100;
+
+/** The sentence with a coloured phrase. Unless a process is its subject, it needs those before it. */
+function lineOf(run: Simulation, moment: Moment): string {
+  if (moment.marks?.some(({ kind }) => kind === 'title')) return moment.title;
+  const { title, said } = withoutFaults(run, moment);
+  const hasSubject = (text: string) => processesIn(run, [text]).some((id) => text.startsWith(`${id} `));
+  const sentences = sentencesOf(run, moment);
+  const isPoint = (one: string) => Object.values(said.phrases).some((phrase) => one.includes(phrase.text));
+  const place = Math.max(sentences.findIndex(isPoint), 0);
+  const point = sentences[place] ?? title;
+  const line = String(withoutStop(hasSubject(point) ? point : joined(sentences.slice(0, place + 1))));
+  return line.length > LONGEST_LINE && hasSubject(title) ? title : line;
+}
+
+/** The sentence of an instant tells its faults too, which have their own rows. */
+function withoutFaults(run: Simulation, moment: Moment): Moment {
+  return (faultOccurrencesAt(run, moment.at).length > 0 && momentOfEvent(run, moment.event ?? 0)) || moment;
+}
+
+function sentencesOf(run: Simulation, moment: Moment): readonly string[] {
+  return splitSentences(withoutFaults(run, moment).said.text);
+}
+
+function processesOf(run: Simulation, moment: Moment): readonly ProcessId[] {
+  return [...new Set([...(moment.process === undefined ? [] : [moment.process]), ...aboutOf(run, moment).processes])];
+}
+
+function isGoal(run: Simulation, at: TrueTime): boolean {
+  return [...statedMatches(run), ...stagesOf(run)].some((one) => one.at === at);
+}

@@ -1,0 +1,153 @@
+/** A row for each single request with its fate, and one for the recurring requests between two faults. */
+
+import * as strings from '#strings/run-history.ts';
+import { partitionPoint } from '../../core/base/count-while.ts';
+import { memoize } from '../../core/base/memoize.ts';
+import { abridged, roundedLength } from '../../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { EventId, OperationInput } from '../../core/model/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { type Call, callBehind, callsOf } from '../moments/own-calls.ts';
+import { holdupOf } from '../why/holdup.ts';
+import type { Fact, Fate, Growth } from './row.ts';
+
+/** A value may be as long as its appends make it. */
+const LONGEST_VALUE = 40;
+
+export function singleRequestFacts(run: Simulation): readonly Fact[] {
+  return callsOf(run)
+    .filter(({ isSingle }) => isSingle)
+    .map((call) => {
+      const { process: client = '', from, input } = call.job;
+      return {
+        at: from,
+        // A request that waits for its client comes last in its instant.
+        event: call.invoke !== undefined && run.trace.at(call.invoke) === from ? call.invoke : run.trace.countAt(from),
+        kind: 'request',
+        about: input.op === 'read' ? 'read' : 'write',
+        text: tellRequest(client, input),
+        processes: [client, ...(input.via === undefined ? [] : [input.via])],
+        stop: from,
+        growth: (at) => growthOf(call, run, at),
+        tells: (event) => callBehind(run, event) === call,
+      };
+    });
+}
+
+function tellRequest(client: ProcessId, input: OperationInput): string {
+  const { op, key, value = '', args, via } = input;
+  const short = abridged(operationText(input), LONGEST_VALUE);
+  const text =
+    args !== undefined || op === 'cas'
+      ? strings.requests(client, short)
+      : op === 'read'
+        ? strings.reads(client, key)
+        : op === 'write'
+          ? strings.writes(client, short)
+          : strings.appends(client, abridged(value, LONGEST_VALUE), key);
+  return via === undefined ? text : strings.atServer(text, via);
+}
+
+/** The times at which the client's timer has made it send again. */
+const retriesOf = memoize((call: Call, run: Simulation): readonly TrueTime[] => {
+  const { trace } = run;
+  const { invoke, job } = call;
+  if (invoke === undefined) return [];
+  const end = job.until === undefined ? trace.length : trace.countAt(job.until - 1);
+  // A message that only a timer ever sends, such as a heartbeat, is no retry.
+  const types = new Set<string>();
+  const times = new Set<TrueTime>();
+  for (let id = trace.next('send', invoke, end); id < end; id = trace.next('send', id + 1, end)) {
+    if (trace.lane(id) !== trace.lane(invoke)) continue;
+    if (trace.kind(Math.max(trace.cause(id), 0)) !== 'timer') types.add(trace.word(id));
+    else if (types.has(trace.word(id)) && callBehind(run, id) === call) times.add(trace.at(id));
+  }
+  return [...times];
+});
+
+/** Once a request has ended, its row stays as it is. */
+const growthOf = memoize(
+  (call: Call, run: Simulation, now: TrueTime): Growth => {
+    const { invoke, job } = call;
+    const at = Math.min(now, job.until ?? now);
+    const { text, tone } = fateAt(run, call, at);
+    const count = retriesOf(call, run).filter((time) => time <= at).length;
+    const isHeld = invoke !== undefined && run.trace.at(invoke) <= at && (tone !== 'done' || count > 0);
+    return {
+      fate: { text: count === 0 ? text : strings.withRetries(text, count), tone },
+      note: isHeld ? holdupOf(run, invoke, at)?.text.toString() : undefined,
+    };
+  },
+  (call, _run, now) => [call, Math.min(now, call.job.until ?? now)],
+);
+
+function fateAt({ trace }: Simulation, { job, invoke }: Call, at: TrueTime): Fate {
+  const { status, until = Number.POSITIVE_INFINITY, operation, from } = job;
+  const isSent = invoke !== undefined && trace.at(invoke) <= at;
+  if (until > at) return { text: isSent ? strings.waits : strings.notSentYet, tone: 'open' };
+  if (status === 'refused') return { text: strings.failed, tone: 'failed' };
+  if (status !== 'done' || operation === undefined)
+    return { text: isSent ? strings.unknown : strings.neverSent, tone: 'failed' };
+  const wait = roundedLength(until - from);
+  if (operation.result === null)
+    return { text: (operation.op === 'read' ? strings.getsNothing : strings.doneIn)(wait), tone: 'done' };
+  return { text: strings.gets(abridged(resultText(operation.result), LONGEST_VALUE), wait), tone: 'done' };
+}
+
+/** `faults`: the first event of each row of a fault, ascending. */
+export function recurringRequestFacts(run: Simulation, faults: readonly EventId[]): readonly Fact[] {
+  const { trace } = run;
+  const stretchOf = (invoke: EventId) => partitionPoint(faults.length, (index) => (faults[index] ?? 0) < invoke);
+  const begun = callsOf(run).flatMap(({ isSingle, invoke, job }) =>
+    isSingle || invoke === undefined ? [] : { invoke, job },
+  );
+  const stretches = Map.groupBy(
+    begun.toSorted((a, b) => a.invoke - b.invoke),
+    ({ invoke }) => stretchOf(invoke),
+  );
+  return [...stretches].map(([stretch, calls]): Fact => {
+    const event = calls[0]?.invoke ?? 0;
+    const at = trace.at(event);
+    const ends = (status: string) =>
+      calls.flatMap(({ job }) => (job.status === status ? (job.until ?? []) : [])).sort((a, b) => a - b);
+    const times = [calls.map(({ invoke }) => trace.at(invoke)), ends('done'), ends('refused'), ends('abandoned')];
+    const { text, processes } = tellLoad(run, event);
+    return {
+      at,
+      event,
+      kind: 'requests',
+      text,
+      processes,
+      stop: at,
+      growth: (now) => ({
+        fate: tally(times.map((all) => partitionPoint(all.length, (index) => (all[index] ?? 0) <= now))),
+      }),
+      tells: (one) => {
+        const { isSingle = true, invoke = 0 } = callBehind(run, one) ?? {};
+        return !isSingle && stretchOf(invoke) === stretch;
+      },
+    };
+  });
+}
+
+/** It reads the scenario's lines, because what is sent later must not change the row. */
+function tellLoad(run: Simulation, first: EventId): Pick<Fact, 'text' | 'processes'> {
+  const { scenario, trace } = run;
+  const lines = [...scenario.workload.filter(({ when }) => 'every' in when), trace.asked(trace.subject(first))];
+  const clients = scenario.clients.filter((id) => lines.some(({ client }) => client === id));
+  const only = (op: string) => lines.every((line) => line.op === op);
+  const what = only('read') ? 'reads' : only('write') ? 'writes' : 'requests';
+  return { text: strings.keepSending(clients, clients.length, what), processes: clients };
+}
+
+function tally([sent = 0, done = 0, failed = 0, unknown = 0]: readonly number[]): Fate {
+  const waiting = sent - done - failed - unknown;
+  const parts = [
+    done > 0 && strings.countDone(done),
+    failed > 0 && strings.countFailed(failed),
+    unknown > 0 && strings.countUnknown(unknown),
+    waiting > 0 && strings.countWaiting(waiting),
+  ];
+  return { text: parts.filter(Boolean).join(', '), tone: failed + unknown > 0 ? 'failed' : done > 0 ? 'done' : 'open' };
+}
