@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { moments } from '../../src/story/moments/moments.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { whyOf } from '../../src/story/why/why.ts';
-import { runText } from '../support/gallery-run.ts';
+import { answerTo } from '../protocols/raft/answer-to.ts';
+import { runText, textOf } from '../support/gallery-run.ts';
 
 const RAFT = 'raft seed=42 duration=8s\n@1s..7.5s every=400ms C1 write x';
 const CHAIN = 'chain duration=3s\n@300ms..2.7s every=300ms C1 write x';
@@ -78,4 +79,39 @@ describe('a refusal', () => {
 it('tells the term in which a resumed server stands', () => {
   const run = runText('raft seed=42 duration=5s\n@1s..4.9s every=300ms C1 write x\n@3s crash S4\n@3.1s..4.5s pause S3');
   expect(storyOf(run)).not.toContain('S3 asks for votes in term 3');
+});
+
+describe('a verdict of no harm', () => {
+  const WRITES = 'raft seed=9 processes=3 duration=4s\n@400ms..3.6s every=400ms C1 write x';
+
+  it.each([
+    [WRITES, '@1s..2.5s isolate follower', 'S1 returns with the higher term 8 and deposes the leader S3'],
+    [WRITES, '@1s..2.5s partition S2/S1,S3,C1', /S2 returns with the higher term \d+ and deposes the leader S3/],
+    [WRITES, '@1s cut S3->S1', 'S1 cannot hear the leader S3 and deposes it with the higher term 2'],
+  ])('says who deposes the leader: %#', (start, edit, text) => {
+    expect(answerTo(start, edit)).toMatch(text);
+  });
+
+  it.each([
+    ['election/bully', '@200ms wipe S3', 'The first new message is “election”, from'],
+    ['pbft/checkpoint', '@180ms drop S1-S2.4', 'The first message that is no longer sent is “ok”, from'],
+    ['circuit-switching/packets', '@130ms delay P1-X1.4 by=20ms', 'at 0.160 s instead of 0.140 s.'],
+    ['snapshot/money-in-transit', '@90ms delay S3-S1.1 by=32ms', 'the same kinds of message at the same times'],
+  ])('says what changes first, if it has no other reason: %s', (name, edit, text) => {
+    expect(answerTo(textOf(name), edit)).toContain(text);
+  });
+});
+
+describe('a reason that tells of what does not happen', () => {
+  it.each([
+    ['kafka/min-insync-replicas', '@519ms..969ms crash B2', 'commits no longer wait'],
+    ['quorum/sloppy', '@1.01s drop S2-F2.1', 'sends it again'],
+    ['smr/two-commands', '@223.007ms duplicate S1-S3.2', 'ignores an entry'],
+    ['phi-accrual/crash', '@3.557s wipe S2', 'only a restart'],
+    ['mutex/central', '@190ms delay S2-S3.2 by=11ms', 'can only make a node wait'],
+    ['gossip/faults', '@300ms duplicate S2-S7.1', 'ignores further copies'],
+    ['dvv/partition', '@2.25s..2.5s pause S3', 'handles its messages'],
+  ])('is not given for %s with %j', (name, edit, text) => {
+    expect(why(textOf(name), edit)?.text ?? '').not.toContain(text);
+  });
 });

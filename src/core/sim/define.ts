@@ -24,6 +24,7 @@ export { defineProtocol, type ProtocolSpec } from './define/define-protocol.ts';
 export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock, weigh } from './define/effects.ts';
 export { broken, undecided, upheld } from './define/finding.ts';
 export { defineFlaw, defineFlaws } from './define/flaws.ts';
+export type { Incident } from './define/incident.ts';
 export { readFields, readTexts, wholeNumber } from './define/initial.ts';
 export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';
 export { countMeasure, harmMeasure, timeMeasure } from './define/measures.ts';
@@ -33,18 +34,17 @@ export { inReach, isCut, tellObstacles, withStatus } from './define/obstacles.ts
 export { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, rangeOf } from './define/options.ts';
 export { allConnected, connectedBothWays } from './define/reach.ts';
 export type { FoundMessage, FoundStep, Step, StepsOf } from './define/reader.ts';
+export { reasonTable } from './define/reason-table.ts';
 export { reducer } from './define/reducer.ts';
 export { type ClientState, nextServer, retryingClient } from './define/retrying-client.ts';
 export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';
 export {
   durationsOnly,
-  harmful,
-  ifHarmless,
   independentReplicas,
   isOriginal,
+  isServer,
   majorityNeed,
-  silences,
   successions,
   timersOnly,
 } from './define/tolerance.ts';
@@ -72,7 +72,7 @@ export type {
   Risk,
   Telling,
 } from './protocol/telling.ts';
-export type { FaultedRun, FinishedRun, Tolerance, Why } from './protocol/tolerance.ts';
+export type { Tolerance } from './protocol/tolerance.ts';
 export type { Job, Measure, RunResult, Tally, TextResult, Wait, Work } from './protocol/work.ts';
 export type { ProtocolDefinition } from './protocol.ts';
 export { draw, drawExponential, drawWithin, hash } from './randomness.ts';

@@ -6,6 +6,7 @@ import {
   type EventId,
   type Fault,
   harmMeasure,
+  type Incident,
   type Job,
   type Measure,
   type Micros,
@@ -82,19 +83,16 @@ export function longestDetection(opinions: readonly Opinion[]): Micros | undefin
  * What comes of the silence that a fault causes, up to `slack` after its end.
  * `short`: all concerned stay up and trusted. `mistaken`: a false suspicion among them begins.
  */
-export function silenceOf(
-  fault: Fault,
-  run: RunSoFar & { readonly hit: readonly EventId[] },
-  slack: Micros,
-): 'short' | 'mistaken' | undefined {
-  const { trace, hit, scenario } = run;
+export function silenceOf(run: Incident, slack: Micros): 'short' | 'mistaken' | undefined {
+  const { fault, scenario } = run;
+  const hit = run.hit();
   const isPause = fault.kind === 'pause';
   if (!isPause && (hit.length === 0 || !SILENCING.includes(fault.kind))) return undefined;
-  const sends = hit.toSorted((a, b) => a - b);
-  const start = isPause ? fault.at : trace.at(sends[0] ?? 0);
-  const last = isPause ? (fault.until ?? Infinity) : trace.at(sends.at(-1) ?? 0);
+  const sends = hit.toSorted((a, b) => a.id - b.id);
+  const start = isPause ? fault.at : (sends[0]?.at ?? 0);
+  const last = isPause ? (fault.until ?? Infinity) : (sends.at(-1)?.at ?? 0);
   const end = last + (fault.kind === 'delay' ? fault.by : 0) + slack;
-  const links = new Set(hit.map((id) => `${trace.lanes[trace.from(id)]} ${trace.lanes[trace.to(id)]}`));
+  const links = new Set(hit.map(({ from, to }) => `${from} ${to}`));
   const isConcerned = (a: ProcessId, b: ProcessId) => (isPause ? a === fault.process : links.has(`${a} ${b}`));
   const spans = opinionsOf(run).filter(
     ({ observer, subject, from, until }) =>
@@ -105,7 +103,8 @@ export function silenceOf(
 }
 
 /** The crashed process is up again before any observer suspects it. */
-export function isUnnoticedCrash(fault: Fault, run: RunSoFar, slack: Micros): boolean {
+export function isUnnoticedCrash(run: Incident, slack: Micros): boolean {
+  const { fault } = run;
   if (fault.kind !== 'crash' || fault.until === undefined) return false;
   const end = fault.until + slack;
   const spans = opinionsOf(run).filter(

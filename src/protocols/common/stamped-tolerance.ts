@@ -3,38 +3,40 @@ import type { Words } from '#say';
 import {
   type EventId,
   eventsOfKind,
-  type Fault,
   type ProcessId,
   type Risk,
   type RunSoFar,
+  reasonTable,
   type Tolerance,
-  type Trace,
 } from '../../core/sim/define.ts';
 import { hasWipe } from './has-wipe.ts';
 
-export interface ClockReasons {
+interface StampReasons {
   readonly lost: string;
   readonly late: string;
   readonly copied: string;
+  /** The flaw by which a restart resets the clock. */
+  readonly forgets: string;
+  /** The flaws under which these two are false. */
+  readonly lateUnless: readonly string[];
+  readonly copiedUnless: readonly string[];
 }
 
-export function clockTolerance(reasons: ClockReasons): Tolerance {
-  return {
-    ofFault: (fault, { scenario, trace, hit }) =>
-      hasWipe(scenario.faults) ? undefined : reasonFor(fault, trace, hit, reasons),
-  };
-}
-
-function reasonFor(fault: Fault, trace: Trace, hit: readonly EventId[], reasons: ClockReasons): string | false {
-  const receives = eventsOfKind(trace, 'receive');
-  const sends = new Set(hit);
-  const arrivals = receives.filter((id) => sends.has(trace.cause(id))).length;
-  if (hit.length > 0 && fault.kind === 'duplicate') return arrivals > hit.length && reasons.copied;
-  if (hit.length > 0 && fault.kind === 'delay') return arrivals > 0 && reasons.late;
-  if (fault.kind !== 'crash' && fault.kind !== 'pause')
-    return fault.kind !== 'degrade' && hit.length > 0 && arrivals === 0 && reasons.lost;
-  const isOwn = (id: EventId) => trace.lanes[trace.lane(id)] === fault.process;
-  return fault.kind === 'pause' && receives.some((id) => isOwn(id) && trace.at(id) === fault.until) && reasons.late;
+export function stampReasons(reasons: StampReasons): NonNullable<Tolerance['reasons']> {
+  const { lost, late, copied, forgets, lateUnless, copiedUnless } = reasons;
+  return reasonTable((when) => [
+    { provided: ({ scenario }) => !hasWipe(scenario.faults) },
+    {
+      provided: ({ fault, restart, scenario }) =>
+        fault.kind !== 'crash' || restart === undefined || !scenario.flaws.includes(forgets),
+    },
+    when({ on: 'duplicate', unless: copiedUnless }).tolerated(copied),
+    when({ on: 'delay', arrives: true, unless: lateUnless }).tolerated(late),
+    when({ on: 'pause', resumes: true, unless: lateUnless }).tolerated(late),
+    when({ on: 'loss' })
+      .and(({ fault, arrivals }) => fault.kind !== 'crash' && arrivals.length === 0)
+      .tolerated(lost),
+  ]);
 }
 
 /** A process has lost its disk after its first event, and has run again. */

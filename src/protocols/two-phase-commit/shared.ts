@@ -21,5 +21,5 @@ export { latestTransaction, outcomeCells, type Transaction } from './figures/sce
 export { stepsOf } from './story/history.ts';
 export { endings, outcomeWith } from './story/outcome.ts';
 export * from './story/tell-shared.ts';
-export { whyFault } from './story/tolerance.ts';
+export { commitReasons } from './story/tolerance.ts';
 export { measures, waitForVotes, waitOfClient, workWith } from './story/work.ts';

@@ -9,6 +9,7 @@ import { isWorse, type Row } from '../effects/difference.ts';
 import { ACTS, haveSame } from '../effects/reach-of-change.ts';
 import { shortened } from '../moments/moment.ts';
 import { findOutcome } from '../outcome/outcome.ts';
+import { tellFirstChange } from '../why/first-change.ts';
 import { caveatOf } from './caveats.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { breaksBefore, tellFormerFailure, tellUntested, whyThisVerdict } from './reason.ts';
@@ -41,5 +42,8 @@ function* reasonOf(comparison: Comparison, faults: readonly number[], rows: read
   // "No harm" never stands alone. A setting that is called faster has a row that says by how much.
   const isFaster =
     faults.length === 0 && rows.length > 0 && (yield* verdictOf(comparison, faults, false)).nuance === 'faster';
-  return difference === 'fine' && !isFaster ? (tellUntested(now.run, faults) ?? strings.endsWellAnyway) : undefined;
+  if (difference !== 'fine' || isFaster) return undefined;
+  const untested = tellUntested(now.run, faults);
+  if (untested || faults.length === 0) return untested ?? strings.endsWellAnyway;
+  return joined([tellFirstChange(now.run, other.run), strings.nothingFails]);
 }

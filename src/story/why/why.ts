@@ -1,19 +1,22 @@
 /** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
-import { Said } from '#say';
+import { Said, type Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Fault, FaultKind, TrueTime } from '../../core/model/scenario.ts';
 import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
-import { harmful, ifHarmless, timersOnly } from '../../core/sim/define/tolerance.ts';
+import { timersOnly } from '../../core/sim/define/tolerance.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { FinishedRun, Reason, Tolerance, Why } from '../../core/sim/protocol/tolerance.ts';
+import type { FaultedRun, FinishedRun, Reason, Tolerance } from '../../core/sim/protocol/tolerance.ts';
 import { isLostTo } from '../moments/fault-occurrences.ts';
 import { isRoutine } from '../notable.ts';
 import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
 import { hitsLeader, tellEnough, tellShortage } from './needs.ts';
 import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';
+
+/** Plain words say why the fault is tolerated. */
+type Why = Words | Reason | false | undefined;
 
 const OUTAGES: readonly FaultKind[] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
 /** With one of these, a process that is up and in reach may still be of no use. */
@@ -48,16 +51,14 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   const [fault] = faults;
   if (fault === undefined || run.status !== 'finished') return;
   const tolerance = toleranceOf(run);
-  const ended = finished(run);
-  const needs = (!scenario.faults.some(({ kind }) => UNCOUNTABLE.includes(kind)) && tolerance?.needs?.(ended)) || [];
+  const needs =
+    (!scenario.faults.some(({ kind }) => UNCOUNTABLE.includes(kind)) && tolerance?.needs?.(finished(run))) || [];
   const outages = faults.filter(({ kind }) => OUTAGES.includes(kind));
   const periods = periodsOf(run, before, outages);
 
   const sends = indices.flatMap((index) => sendsHitBy(trace, index));
   const enough = () => ifHarmless(tellEnough(periods, needs));
-  const hit = messagesHit(run, fault, sends);
-  const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
-  if (faults.length === 1) yield tolerance?.ofFault?.(fault, { ...ended, hit, hitsOnly });
+  if (faults.length === 1) yield ownReason(run, indices[0] ?? 0);
   // A shortage explains a wait, but no wrong result.
   const isSafe = verdicts.every((one) => one.type !== 'safety' || one.holds !== false);
   if (isSafe) yield harmful(tellShortage(run, periods, needs));
@@ -75,14 +76,16 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
     const diskOf = (one: Simulation, at: TrueTime) =>
       passingWorld(one, at).processes.find(({ id }) => id === fault.process)?.stable ?? {};
     if (scenario.code) return;
-    if (isSame(diskOf(before, before.reached), {})) yield ifHarmless(strings.storesNothing(fault.process));
+    const restarts = eventsOfKind(trace, 'restart').some(
+      (id) => trace.at(id) === fault.at && trace.lanes[trace.lane(id)] === fault.process,
+    );
+    if (restarts && isSame(diskOf(before, before.reached), {})) yield ifHarmless(strings.storesNothing(fault.process));
     if (isSame(diskOf(before, fault.at), diskOf(run, fault.at)))
       yield ifHarmless(strings.diskIsStillEmpty(fault.process));
   } else if (fault.kind === 'skew' || fault.kind === 'drift') {
-    yield tolerance?.ofClock?.(fault, ended);
     // A drift changes how often a process acts, and so what its logical clock counts.
     if (protocol.logicalClock && fault.kind === 'skew') yield strings.countsEvents;
-    if (!protocol.readsClock) yield timersOnly(fault);
+    if (!protocol.readsClock) yield timersOnly({ fault });
   } else {
     const [send, ...more] = sends;
     if (send === undefined || more.length > 0) return;
@@ -90,6 +93,30 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
     if (fault.kind === 'drop' || fault.kind === 'delay') yield tellMadeUp(run, send, fault.kind, needs);
     if (fault.kind === 'drop' && isSafe) yield harmful(tellNoRepeat(run, send));
   }
+}
+
+/** The first row of the protocol's table that holds for one fault of the run. */
+export function ownReason(run: Simulation, index: number): (Reason & { readonly row: number }) | undefined {
+  const { scenario, trace } = run;
+  const fault = scenario.faults[index];
+  const begin = eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index);
+  if (fault === undefined || begin === undefined) return undefined;
+  const hit = messagesHit(run, fault, sendsHitBy(trace, index));
+  const start = 'message' in fault ? (hit[0] ?? begin) : begin;
+  const faulted: FaultedRun = { ...finished(run), fault, start, hit };
+  for (const [row, tell] of (toleranceOf(run)?.reasons ?? []).entries()) {
+    const reason = tell(faulted);
+    if (reason) return { ...reason, row };
+  }
+  return undefined;
+}
+
+function harmful(text: Words | undefined): Why {
+  return text && { text, isTolerated: false };
+}
+
+function ifHarmless(text: Words | undefined): Why {
+  return text && { text, isTolerated: true, isOnlyIfHarmless: true };
 }
 
 /** undefined: the protocol has none, or it does not hold under the run's rules. */

@@ -77,3 +77,4 @@ export const messagesAreSentEarlier = (time: string) =>
 export const clientIsDown = (client: string) => `While ${client} is down, it sends no request and gets no answer.`;
 export const noRequestTests = 'No request tests this edit.';
 export const endsWellAnyway = 'Some things happen differently, but no claim breaks and no more work fails.';
+export const nothingFails = 'No claim breaks, and no more work fails.';

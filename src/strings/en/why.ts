@@ -70,3 +70,11 @@ export const isReplaced = (leader: string, former: string, time: string) =>
 export const storesNothing = (process: string) => say`${process} keeps nothing on its disk, so this is only a restart.`;
 export const diskIsStillEmpty = (process: string) =>
   say`The disk of ${process} is still empty then, so nothing is lost.`;
+
+export const firstSends = (from: string, caption: string, to: string, time: string) =>
+  say`The first new message is “${caption}”, from ${from} to ${to} at ${time}.`;
+export const firstOmits = (from: string, caption: string, to: string, time: string) =>
+  say`The first message that is no longer sent is “${caption}”, from ${from} to ${to} at ${time}.`;
+export const firstMoves = (from: string, caption: string, to: string, time: string, usual: string) =>
+  say`The first message that moves is “${caption}”: ${from} sends it to ${to} at ${time} instead of ${usual}.`;
+export const sendsAlike = 'Every process sends the same kinds of message at the same times.';

@@ -2,24 +2,10 @@
 import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../base/words.ts';
-import type { Fault, ProcessId, Scenario } from '../../model/scenario.ts';
-import type { ClockFault, Need, Reason, Recovery, Tolerance, Why } from '../protocol/tolerance.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
+import type { Need, Recovery, Tolerance } from '../protocol/tolerance.ts';
+import type { Incident } from './incident.ts';
 import type { FoundStep } from './reader.ts';
-
-/** The sentence says why the fault does harm. */
-export function harmful(text: Words | false | undefined): Reason | undefined {
-  return text ? { text, isTolerated: false } : undefined;
-}
-
-/** The sentence is told only if nothing gets worse. */
-export function ifHarmless(text: Words | false | undefined): Reason | undefined {
-  return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
-}
-
-/** Whether the fault keeps one process from all others. */
-export function silences(fault: Fault): fault is Extract<Fault, { kind: 'crash' | 'pause' | 'isolate' }> {
-  return fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate';
-}
 
 /** Whether the scenario leaves out no rule and changes none. */
 export function isOriginal({ flaws, rules }: Scenario): boolean {
@@ -47,13 +33,17 @@ export function successions(elections: readonly FoundStep<unknown>[]): readonly 
   });
 }
 
-/** For processes that read only their monotonic clock. */
-export function durationsOnly({ kind, process }: ClockFault): Why {
-  return kind === 'skew' && strings.ignoresTimeOfDay(process);
+/** The reason for a skew, if processes read only their monotonic clock. */
+export function durationsOnly({ process }: Pick<Incident, 'process'>): Words {
+  return strings.ignoresTimeOfDay(process);
 }
 
-/** For processes that use their clock only for timeouts. */
-export function timersOnly(fault: ClockFault): Why {
+/** The reason for a skew or a drift, if processes use their clock only for timeouts. */
+export function timersOnly({ fault }: Pick<Incident, 'fault'>): Words | false {
   if (fault.kind === 'skew') return durationsOnly(fault);
-  return fault.ppm !== 0 && strings.onlyTimers(fault.process, fault.ppm > 0);
+  return fault.kind === 'drift' && fault.ppm !== 0 && strings.onlyTimers(fault.process, fault.ppm > 0);
+}
+
+export function isServer(process: ProcessId, { processes }: Scenario): boolean {
+  return processes.includes(process);
 }

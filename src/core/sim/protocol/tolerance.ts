@@ -15,10 +15,11 @@ export interface FinishedRun {
 }
 
 export interface FaultedRun extends FinishedRun {
-  /** The send events of the messages that the fault drops, delays or copies. */
+  readonly fault: Fault;
+  /** The fault's own event. For a fault on messages, the send of the first. */
+  readonly start: EventId;
+  /** The send events of the messages that the fault loses, delays or copies. */
   readonly hit: readonly EventId[];
-  /** Whether it hits messages, and all have one of these types. */
-  hitsOnly(...types: string[]): boolean;
 }
 
 /** It is asked only about runs with the original rules, or with the flaws of `despite`. */
@@ -27,15 +28,12 @@ export interface Tolerance {
   readonly despite?: readonly string[];
   needs?(run: FinishedRun): readonly Need[];
   recoveries?(run: FinishedRun): readonly Recovery[];
-  ofClock?(fault: ClockFault, run: FinishedRun): Why;
-  /** Asked before the lab's own reasons, which cover repeated messages, idle processes and empty disks. */
-  ofFault?(fault: Fault, run: FaultedRun): Why;
+  /** Made by `reasonTable`. The first that holds comes before the lab's own reasons. */
+  readonly reasons?: readonly ((run: FaultedRun) => Reason | undefined)[];
 }
 
-/** One sentence of about 20 words at most on why the fault is tolerated, or none. `harmful` and `ifHarmless` give a `Reason`. */
-export type Why = Words | Reason | false | undefined;
-
 export interface Reason {
+  /** One sentence of about 20 words at most. */
   readonly text: Words;
   readonly isTolerated: boolean;
   /** It explains only why nothing gets worse, as "a majority remains" does. It is not told beside a longer wait or a new leader. */

@@ -1,33 +1,32 @@
-/** Why the client gets the right time despite a fault. */
-import { say } from '#say';
-import type { Fault, FaultedRun, Tolerance, Why } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { isOutOfBound } from '../claims/claims.ts';
 
-export const tolerance: Tolerance = { despite: ['trust-the-first-server'], ofFault };
-
-function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
-  const [client, ...servers] = scenario.processes;
-  const accepted = stepsIn('accept', trace).filter(({ at }) => at >= fault.at);
-  if (accepted.length === 0 || accepted.some(isOutOfBound)) return undefined;
-  const process = 'process' in fault ? fault.process : undefined;
-  if (process === client && fault.kind === 'pause')
-    return say`${client} measures how long each round takes, so the pause does not make its time wrong.`;
-  if (stepsIn('undecided', trace).some(({ at }) => at >= fault.at)) return undefined;
-  if (process === client)
-    return (
-      fault.kind === 'skew' &&
-      say`${client} uses its own time of day only for the range check, and enough answers still pass it.`
-    );
-  const isCorrected = stepsIn('correct', trace).some(({ at, detail }) => at >= fault.at && detail.server === process);
-  if (fault.kind === 'corrupt' && fault.behaviour === 'flip-bit' && isCorrected)
-    return say`The Hamming code corrects one flipped bit, so ${client} can still use the answers of ${process}.`;
-  const harmsAnswers = hit.length > 0 || ['pause', 'slow', 'corrupt', 'skew', 'drift'].includes(fault.kind);
-  if (!harmsAnswers || fault.kind === 'duplicate' || servers.length < 3) return undefined;
-  if (scenario.flaws.includes('trust-the-first-server') || stepsIn('undecided', trace).length > 0) return undefined;
-  const fewest = Math.min(...stepsIn('accept', trace).map(({ detail }) => detail.servers.length));
-  return (
-    accepted.some(({ detail }) => detail.servers.length < servers.length) &&
-    say`${client} needs only a majority, and in every round at least ${fewest} of ${servers.length} servers agree.`
-  );
-}
+export const tolerance: Tolerance = {
+  despite: ['trust-the-first-server'],
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { provided: ({ later }) => later('accept').length > 0 && !later('accept').some(isOutOfBound) },
+    when({ on: 'pause', process: 0 }).tolerated(
+      '{process} measures how long each round takes, so the pause does not make its time wrong.',
+    ),
+    when({ on: 'skew', process: 0, notFollowedBy: ['undecided'] }).tolerated(
+      '{process} uses its own time of day only for the range check, and enough answers still pass it.',
+    ),
+    {
+      names: { client: ({ scenario }) => scenario.processes[0], all: ({ scenario }) => scenario.processes.length - 1 },
+    },
+    when({ on: 'corrupt', namedBy: 'correct.server', notFollowedBy: ['undecided'] })
+      .and(({ fault }) => fault.kind === 'corrupt' && fault.behaviour === 'flip-bit')
+      .tolerated('The Hamming code corrects one flipped bit, so {client} can still use the answers of {process}.'),
+    { names: { fewest: ({ steps }) => Math.min(...steps('accept').map(({ detail }) => detail.servers.length)) } },
+    {
+      provided: ({ steps, process, scenario }) => steps('undecided').length === 0 && process !== scenario.processes[0],
+    },
+    when({ on: ['loss', 'delay', 'degrade', 'pause', 'slow', 'corrupt', 'clock'], unless: 'any flaw' })
+      .and(({ scenario }) => scenario.processes.length > 3)
+      .and(({ later, scenario }) =>
+        later('accept').some(({ detail }) => detail.servers.length < scenario.processes.length - 1),
+      )
+      .tolerated('{client} needs only a majority, and in every round at least {fewest} of {all} servers agree.'),
+  ]),
+};

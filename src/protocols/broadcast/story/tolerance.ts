@@ -1,84 +1,49 @@
-/** Why a member has a message although a copy was lost or late, or why it has not. */
-import { say, type Words } from '#say';
-import {
-  type EventId,
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  harmful,
-  type RunSoFar,
-  statesIn,
-  type Tolerance,
-  type Trace,
-} from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { member } from '../algorithm/member.ts';
-import { idOf, type Post, payloadAt } from '../algorithm/messages.ts';
+import { idOf, type messages, type steps } from '../algorithm/messages.ts';
 
-interface Copy {
-  readonly send: EventId;
-  readonly post: Post;
-  readonly to: string;
-  /** The send event of the first copy of this post that reached the receiver. */
-  readonly first: EventId | undefined;
-  /** The receiver wrote or numbered the post, or got it from another copy first. */
-  readonly isSpare: boolean;
-}
+type Run = Incident<typeof messages, typeof steps>;
 
 export const tolerance: Tolerance = {
   despite: ['no-relay', 'deliver-at-once', 'own-message-first', 'deliver-every-copy'],
-  ofFault(fault, run) {
-    const { trace, world } = run;
-    // A member that stays down is promised nothing.
-    const gone =
-      fault.kind === 'crash' && world.processes.find(({ id, status }) => id === fault.process && status === 'crashed');
-    const hit = run.hit.filter((send) => !gone || trace.lanes[trace.to(send)] !== gone.id);
-    if (fault.kind === 'duplicate' || fault.kind === 'degrade') return undefined;
-    const copies = hit.flatMap((send) => copyOf(send, run) ?? []);
-    if (hit.length === 0) return tellSentBefore(fault, trace);
-    if (copies.length < hit.length) return undefined;
-    const relayed = copies.find(
-      ({ send, first }) =>
-        trace.word(send) === 'Post' && first !== undefined && first !== send && trace.word(first) === 'Relay',
-    );
-    if (!copies.every(({ isSpare }) => isSpare)) return fault.kind !== 'delay' && harmful(tellMissed(copies, run));
-    return relayed
-      ? say`Every member relays what it receives, so ${relayed.to} still gets "${relayed.post.text}".`
-      : say`Only spare copies are ${fault.kind === 'delay' ? 'late' : 'lost'}: the receiver gets each message another way.`;
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'crash' })
+      .and((run) => copiesIn(run).length === 0 && run.received('Post').some((one) => isFromDown(one, run)))
+      .tolerated('The copies that {process} has already sent arrive although it is down.'),
+    { provided: (run) => copiesIn(run).length > 0 && run.hit('Post', 'Relay').length === run.hit().length },
+    { names: { member: (run) => toldCopy(run)?.to, text: (run) => toldCopy(run)?.payload.text } },
+    when({ on: 'loss' })
+      .and((run) => !run.trace.streams && !isRelaying(run) && copiesIn(run).some(isMissed))
+      .harmful('{member} is sent only one copy of "{text}", because nobody relays it.'),
+    { provided: (run) => copiesIn(run).every(({ isSpare }) => isSpare) },
+    when({ on: ['loss', 'delay'] }).tolerated('Every member relays what it receives, so {member} still gets "{text}".'),
+    when({ on: 'delay' }).tolerated('Only spare copies are late: the receiver gets each message another way.'),
+    when({ on: 'loss' }).tolerated('Only spare copies are lost: the receiver gets each message another way.'),
+  ]),
 };
 
-function tellMissed(copies: readonly Copy[], { scenario, trace, world }: FaultedRun): Words | false {
-  const options = statesIn(member, world)[0]?.setup.options;
-  const missed = copies.find(({ first }) => first === undefined);
-  if (missed === undefined || trace.streams) return false;
-  const isUnrelayed = options?.order === 'best-effort' || !options?.relay || scenario.flaws.includes('no-relay');
-  return isUnrelayed && say`${missed.to} is sent only one copy of "${missed.post.text}", because nobody relays it.`;
-}
-
-function postAt(trace: Trace, send: EventId): Post | undefined {
-  return payloadAt('Post', trace, send) ?? payloadAt('Relay', trace, send);
-}
-
-function copyOf(send: EventId, { scenario, trace }: RunSoFar): Copy | undefined {
-  const post = postAt(trace, send);
-  if (post === undefined) return undefined;
-  const to = trace.lanes[trace.to(send)] ?? '';
-  const first = eventsOfKind(trace, 'receive')
-    .map((id) => trace.cause(id))
-    .find((one) => {
-      const other = trace.to(one) === trace.to(send) ? postAt(trace, one) : undefined;
-      return other !== undefined && idOf(other) === idOf(post);
+/** Those that the fault hits, each with the first that arrives. A member that stays down is promised nothing. */
+function copiesIn({ hit, received, fault, process, restart, scenario }: Run) {
+  const arrived = received('Post', 'Relay');
+  return hit('Post', 'Relay')
+    .filter(({ to }) => fault.kind !== 'crash' || to !== process || restart !== undefined)
+    .map((copy) => {
+      const first = arrived.find(({ to, payload }) => to === copy.to && idOf(payload) === idOf(copy.payload));
+      const origin = copy.payload.position === undefined ? copy.payload.sender : scenario.processes[0];
+      return { ...copy, first, isSpare: copy.to === origin || (first !== undefined && first.send !== copy.send) };
     });
-  const origin = post.position === undefined ? post.sender : scenario.processes[0];
-  return { send, post, to, first, isSpare: to === origin || (first !== undefined && first !== send) };
 }
 
-function tellSentBefore(fault: Fault, trace: Trace): Words | false {
-  if (fault.kind !== 'crash') return false;
-  const { process, at, until = Infinity } = fault;
-  const arrives = eventsOfKind(trace, 'receive').some(
-    (id) =>
-      trace.word(id) === 'Post' && trace.lanes[trace.from(id)] === process && at < trace.at(id) && trace.at(id) < until,
-  );
-  return arrives && say`The copies that ${process} has already sent arrive although it is down.`;
+type Copy = ReturnType<typeof copiesIn>[number];
+
+const isMissed = ({ first, isSpare }: Copy): boolean => !first && !isSpare;
+const isRelayed = ({ type, first }: Copy): boolean => type === 'Post' && first?.type === 'Relay';
+const toldCopy = (run: Run): Copy | undefined => copiesIn(run).find(isMissed) ?? copiesIn(run).find(isRelayed);
+function isFromDown({ from, at }: { readonly from: ProcessId; readonly at: number }, run: Run): boolean {
+  return from === run.process && run.at < at && at < (run.restart === undefined ? Infinity : run.trace.at(run.restart));
+}
+
+function isRelaying({ scenario, world }: Run): boolean {
+  const options = statesIn(member, world)[0]?.setup.options;
+  return options?.order !== 'best-effort' && options?.relay === true && !scenario.flaws.includes('no-relay');
 }

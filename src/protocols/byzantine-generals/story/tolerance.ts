@@ -1,64 +1,62 @@
 /** Whatever goes wrong at one general is no worse than its treason. */
-import { say } from '#say';
+import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  harmful,
-  type ProcessId,
-  statesIn,
-  type Tolerance,
-  type Why,
-} from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { loyalWith } from './outcome.ts';
 import { reportsOf } from './reports.ts';
 import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
 
+type Run = Incident<typeof messages, typeof steps>;
+
+const commanderIn = ({ world }: Run) => statesIn(general, world)[0];
+const isTraitor = (run: Run): boolean => traitorsIn(run.scenario, run.at).has(culpritIn(run) ?? '');
+const isPromised = (run: Run): boolean => !excessRisk(run.world, run) && !shortageRisk(run.world);
+const disagree = (run: Run): boolean =>
+  loyalWith('attack', run.world, run).length > 0 && loyalWith('retreat', run.world, run).length > 0;
+
 export const tolerance: Tolerance = {
   despite: ['three-of-three', 'trust-the-commander', 'accept-unsigned'],
-  ofFault: (fault, run) => ofDelay(fault, run) || ofFaultyGeneral(fault, run),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { culprit: culpritIn, bound: boundIn } },
+    when({ on: 'delay', hits: 'some' })
+      .and(
+        ({ arrivals, hit, later, trace }) =>
+          arrivals.length >= hit().length &&
+          !later('late').some((late) => arrivals.some(({ id }) => id === trace.cause(late.id))),
+      )
+      .tolerated('The message still arrives within its round, and generals act only when a round ends.'),
+    { provided: (run) => culpritIn(run) && run.later('decide').length > 0 && run.fault.kind !== 'duplicate' },
+    when()
+      .and((run) => isSilentBeyondPromise(run) && isTraitor(run) && !disagree(run))
+      .tolerated(
+        '{culprit} is a traitor anyway, and a message that does not arrive within its round counts as “retreat”.',
+      ),
+    when().and(isSilentBeyondPromise).harmful('A message that does not arrive within its round counts as “retreat”.'),
+    { provided: (run) => isPromised(run) && run.scenario.flaws.every((id) => id === 'three-of-three') },
+    when()
+      .and((run) => commanderIn(run)?.signed && !faultyIn(run).includes(commanderIn(run)?.id ?? ''))
+      .tolerated('Every loyal lieutenant has the commander’s signed order, and nobody can forge another.'),
+    when({ on: 'corrupt' }).tolerated('The lieutenants compare what they have heard, and {bound}.'),
+    when().and(isTraitor).tolerated('{culprit} is a traitor anyway, and {bound}.'),
+    when().tolerated('At worst this makes {culprit} look like a traitor, and {bound}.'),
+  ]),
 };
 
-function ofDelay({ kind }: Fault, { trace, hit }: FaultedRun): Why {
-  if (kind !== 'delay' || hit.length === 0) return undefined;
-  const arrivals = eventsOfKind(trace, 'receive').filter((id) => hit.includes(trace.cause(id)));
-  const isInTime =
-    arrivals.length >= hit.length && !stepsIn('late', trace).some(({ id }) => arrivals.includes(trace.cause(id)));
-  return isInTime && 'The message still arrives within its round, and generals act only when a round ends.';
+function culpritIn(run: Run): ProcessId | undefined {
+  return faultyIn(run).find((id) => (run.process ? id === run.process : run.hit().some(({ from }) => from === id)));
 }
 
-function ofFaultyGeneral(fault: Fault, run: FaultedRun): Why {
-  const { trace, world, hit } = run;
-  const [commander] = statesIn(general, world);
-  const faulty = faultyIn(run);
-  const suspects = 'process' in fault ? [fault.process] : hit.map((id) => trace.lanes[trace.from(id)]);
-  const who = faulty.find((id) => suspects.includes(id));
-  const isBeforeEnd = stepsIn('decide', trace).some(({ at }) => at >= fault.at);
-  if (!commander || !who || !isBeforeEnd || fault.kind === 'duplicate') return undefined;
-  if (excessRisk(world, run) ?? shortageRisk(world))
-    return commander.signed || fault.kind === 'corrupt' ? undefined : ofSilence(who, fault, run);
-  if (run.scenario.flaws.some((id) => id !== 'three-of-three')) return undefined;
-  const { signed, traitors, processes } = commander;
-  if (signed && !faulty.includes(commander.id))
-    return 'Every loyal lieutenant has the commander’s signed order, and nobody can forge another.';
-  const bound = say`${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
-  if (fault.kind === 'corrupt') return say`The lieutenants compare what they have heard, and ${bound}.`;
-  if (traitorsIn(run.scenario, fault.at).has(who)) return say`${who} is a traitor anyway, and ${bound}.`;
-  return say`At worst this makes ${who} look like a traitor, and ${bound}.`;
+function boundIn(run: Run): Words {
+  const { signed, traitors = 0, processes = [] } = commanderIn(run) ?? {};
+  return say`${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
 }
 
-/** Beyond the promise, what a lieutenant does without a message explains the decision. */
-function ofSilence(who: ProcessId, { at }: Fault, run: FaultedRun): Why {
-  const { scenario, trace, world } = run;
-  const isTraitor = traitorsIn(scenario, at).has(who);
-  const reports = [...reportsOf(trace, trace.length).values()].filter(({ from }) => from === who);
-  if (reports.length > 0 && reports.every(({ outcome }) => outcome === 'heard')) return undefined;
-  const rule = say`that does not arrive within its round counts as “retreat”.`;
-  const text = isTraitor ? say`${who} is a traitor anyway, and a message ${rule}` : say`A message ${rule}`;
-  const disagree = loyalWith('attack', world, run).length > 0 && loyalWith('retreat', world, run).length > 0;
-  return isTraitor && !disagree ? text : harmful(text);
+/** Then what a lieutenant does without a message explains the decision. */
+function isSilentBeyondPromise(run: Run): boolean {
+  if (isPromised(run) || commanderIn(run)?.signed || run.fault.kind === 'corrupt') return false;
+  const reports = [...reportsOf(run.trace, run.trace.length).values()].filter(({ from }) => from === culpritIn(run));
+  return reports.length === 0 || reports.some(({ outcome }) => outcome !== 'heard');
 }

@@ -1,89 +1,59 @@
-/** The cache holds only copies, and the database backs up each writer's delete. */
-
-import { say, type Words } from '#say';
-import type { EventId, Fault, RunSoFar, Tolerance, Trace } from '../../../core/sim/define.ts';
-import { endOf } from '../../../core/sim/engine/script.ts';
+import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
-import { messageAt, stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { sendBehind } from './history.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
 
 export const tolerance: Tolerance = {
   despite: ['no-lease', 'set-on-write', 'delete-before-commit'],
-  ofFault(fault, run) {
-    const [send] = run.hit;
-    if (fault.kind === 'trigger')
-      return (
-        fault.timer === 'sendDeletes' && say`A delete only removes a copy, so ${DATABASE} may send it at any time.`
-      );
-    if (fault.kind === 'duplicate') return send !== undefined && ofCopy(send, run.trace);
-    const losses = fault.kind === 'delay' ? [] : run.hit.map((id) => ofLoss(id, run.trace));
-    return ofOutage(fault, run) ?? (losses.every(Boolean) && losses[0]);
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { database: DATABASE, cache: CACHE } },
+    when({ timer: 'sendDeletes' }).tolerated('A delete only removes a copy, so {database} may send it at any time.'),
+    when({ on: 'duplicate', types: ['Set'] })
+      .and((run) => handlings(run, 'store') === 1 && handlings(run, 'refuse') > 0)
+      .tolerated('A lease allows only one set, so {cache} refuses the second.'),
+    when({ on: 'duplicate' }).tolerated({
+      Delete: 'A second delete can only remove a copy, which a reader can get from {database} again.',
+      Update: '{database} remembers each client’s last request, so it commits the write only once.',
+    }),
+    when({ on: ['crash', 'wipe'], process: CACHE })
+      .and(({ trace }) => trace.steps('give-up').length === 0)
+      .tolerated('{cache} holds only copies, and a reader can get the value from {database}.'),
+    when({ on: ['crash', 'isolate'], process: DATABASE, notFollowedBy: ['retry'] })
+      .and(
+        ({ meanwhile }) => meanwhile('hit').length > 0 && meanwhile('miss').length + meanwhile('bypass').length === 0,
+      )
+      .tolerated('The reads in that time are hits, so they do not need {database}.'),
+    when({ on: 'loss', types: ['Set'] }).tolerated(
+      'A set only fills {cache}: without it, a later reader just asks {database} again.',
+    ),
+    when({ on: 'loss', types: ['Delete'] })
+      .and((run) => run.from === DATABASE && isBackedUp(run))
+      .tolerated('{database} repeats a delete until {cache} confirms it.'),
+    when({ on: 'loss', types: ['Delete'] })
+      .and(isBackedUp)
+      .tolerated('{database} sends its own delete after each write, and that one reaches {cache}.'),
+    when({ on: 'loss', types: ['Ack'] })
+      .and(({ hit }) => hit().every(({ to }) => to === DATABASE))
+      .tolerated('{database} repeats a delete until {cache} confirms it, and a second delete can only remove a copy.'),
+    {
+      provided: ({ hit, later }) =>
+        hit().every(({ from, to }) => later('bypass', from === CACHE ? to : from).length > 0),
+    },
+    when({ on: 'loss', types: ['Ack'] })
+      .and(({ steps, trace, send }) => steps('delete').some(({ id }) => trace.cause(id) === trace.cause(send)))
+      .tolerated('{cache} has already handled the delete, so {to} can go on without the confirmation.'),
+    when({ on: 'loss', types: ['Get', 'Hit', 'Miss', 'Wait'] }).tolerated(
+      'A reader that gets no answer from {cache} times out, and asks {database} instead.',
+    ),
+  ]),
 };
 
-function ofOutage(fault: Fault, { trace }: RunSoFar): Words | undefined {
-  if (fault.kind !== 'crash' && fault.kind !== 'wipe' && fault.kind !== 'isolate') return undefined;
-  const until = endOf(fault) ?? Infinity;
-  if (fault.process === CACHE)
-    return fault.kind === 'isolate' || trace.steps('give-up').length > 0
-      ? undefined
-      : say`${CACHE} holds only copies, and a reader can get the value from ${DATABASE}.`;
-  if (fault.process !== DATABASE || fault.kind === 'wipe') return undefined;
-  const isMeanwhile = ({ at }: { readonly at: number }) => at > fault.at && at < until;
-  const isSpared =
-    stepsIn('hit', trace).some(isMeanwhile) &&
-    !stepsIn('miss', trace).some(isMeanwhile) &&
-    !stepsIn('bypass', trace).some(isMeanwhile) &&
-    trace.steps('retry').length + trace.steps('give-up').length === 0;
-  return isSpared ? say`The reads in that time are hits, so they do not need ${DATABASE}.` : undefined;
+function isBackedUp({ hit, later }: Run): boolean {
+  const deletes = later('delete').filter(({ detail }) => detail.by === DATABASE);
+  return hit().every((one) => deletes.some(({ id, detail }) => id > one.id && detail.key === one.payload.key));
 }
-
-function ofLoss(send: EventId, trace: Trace): Words | undefined {
-  const message = messageAt(trace, send);
-  if (message === undefined) return undefined;
-  const [from, to] = [trace.from(send), trace.to(send)].map((lane) => trace.lanes[lane]);
-  const deletes = stepsIn('delete', trace).filter(({ detail }) => detail.key === message.payload.key);
-  const isBackedUp = deletes.some(({ id, detail }) => id > send && detail.by === DATABASE);
-  const client = from === CACHE ? to : from;
-  const goesOn = stepsIn('bypass', trace).some(({ id, process }) => id > send && process === client);
-  switch (message.type) {
-    case 'Set':
-      return say`A set only fills ${CACHE}: without it, a later reader just asks ${DATABASE} again.`;
-    case 'Delete':
-      if (from === DATABASE)
-        return isBackedUp ? say`${DATABASE} repeats a delete until ${CACHE} confirms it.` : undefined;
-      return isBackedUp
-        ? say`${DATABASE} sends its own delete after each write, and that one reaches ${CACHE}.`
-        : undefined;
-    case 'Ack':
-      if (to === DATABASE)
-        return say`${DATABASE} repeats a delete until ${CACHE} confirms it, and a second delete can only remove a copy.`;
-      return goesOn && deletes.some(({ id }) => trace.cause(id) === trace.cause(send))
-        ? say`${CACHE} has already handled the delete, so ${to} can go on without the confirmation.`
-        : undefined;
-    case 'Get':
-    case 'Hit':
-    case 'Miss':
-    case 'Wait':
-      return goesOn
-        ? say`A reader that gets no answer from ${CACHE} times out, and asks ${DATABASE} instead.`
-        : undefined;
-    default:
-      return undefined;
-  }
-}
-
-function ofCopy(send: EventId, trace: Trace): Words | undefined {
-  const type = trace.word(send);
-  if (type === 'Set') {
-    const count = (name: 'store' | 'refuse') => trace.steps(name).filter((id) => sendBehind(id, trace) === send).length;
-    return count('store') === 1 && count('refuse') > 0
-      ? say`A lease allows only one set, so ${CACHE} refuses the second.`
-      : undefined;
-  }
-  if (type === 'Delete')
-    return say`A second delete can only remove a copy, which a reader can get from ${DATABASE} again.`;
-  return type === 'Update'
-    ? say`${DATABASE} remembers each client’s last request, so it commits the write only once.`
-    : undefined;
+function handlings({ later, trace, send }: Run, name: 'store' | 'refuse'): number {
+  return later(name).filter(({ id }) => sendBehind(id, trace) === send).length;
 }

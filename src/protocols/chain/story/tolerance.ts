@@ -1,32 +1,31 @@
 /** The control plane takes silent servers out of the chain. */
-
-import { say, type Words } from '#say';
+import { say } from '#say';
 import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  ifHarmless,
+  type Incident,
+  isServer,
   majorityNeed,
-  silences,
+  type ProcessId,
+  reasonTable,
+  type Scenario,
   statesIn,
   type Tolerance,
-  type Trace,
-  type Why,
   type World,
 } from '../../../core/sim/define.ts';
-import { endOf } from '../../../core/sim/engine/script.ts';
 import { isController } from '../algorithm/configuration.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
-import { type Announced, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { hasLease } from '../algorithm/reads.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { leaseOf } from '../algorithm/state.ts';
 
+type Run = Incident<typeof messages, typeof steps>;
+
+const isInChain = (id: ProcessId, scenario: Scenario): boolean => isServer(id, scenario) && !isController(id);
+
 export const tolerance: Tolerance = {
   despite: ['reply-from-head', 'accept-stale-epoch', 'no-lease', 'serve-dirty'],
-  ofFault,
   needs: ({ scenario, world }) => {
     const controllers = scenario.processes.filter(isController);
     const rule = (count: number) =>
@@ -40,20 +39,39 @@ export const tolerance: Tolerance = {
         const former = all[index - 1]?.detail;
         if (former?.epoch !== epoch - 1) return [];
         const without = former.chain.filter((id) => !chain.includes(id));
-        return {
-          at,
-          process,
-          without,
-          text: say`At ${timeText(at)}, ${process} takes ${listOf(without)} out of the chain, which goes on with ${listOf(chain)}.`,
-        };
+        const text = say`At ${timeText(at)}, ${process} takes ${listOf(without)} out of the chain, which goes on with ${listOf(chain)}.`;
+        return { at, process, without, text };
       }),
-  ofClock: (fault, { world }) =>
-    durationsOnly(fault) ||
-    (fault.kind === 'drift' &&
-      fault.ppm > 0 &&
-      serverIn(world, fault.process) !== undefined &&
-      usesLeases(world) &&
-      say`A fast clock only makes ${fault.process} send heartbeats and repeats sooner, and end its read lease early.`),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'skew' }).tolerated(durationsOnly),
+    when({ on: 'drift', process: isInChain })
+      .and(({ fault, world }) => fault.kind === 'drift' && fault.ppm > 0 && usesLeases(world))
+      .tolerated('A fast clock only makes {process} send heartbeats and repeats sooner, and end its read lease early.'),
+    when({ on: 'duplicate', types: ['Update'] }).tolerated('Updates are numbered, so a server applies each only once.'),
+    { provided: (run) => chainsIn(run).length > 0 },
+    { names: { timeout: (run) => lengthText(timeoutIn(run)), lease: leaseIn, predecessor: refillerIn } },
+    when({ on: 'silence', process: isController })
+      .and(({ scenario }) => scenario.processes.filter(isController).length === 1)
+      .ifHarmless(
+        ({ process, world }) =>
+          say`Reads and writes do not pass through ${process}, which only forms the chain${usesLeases(world) ? say` and renews the read leases` : ''}.`,
+      ),
+    when({ on: 'silence', process: isInChain })
+      .and((run) => chainsIn(run).every(({ chain }) => !chain.includes(run.process)) && run.hit('Request').length === 0)
+      .ifHarmless('{process} is already out of the chain, so no request depends on it.'),
+    when({ on: 'silence', process: isInChain })
+      .and((run) => isUnchanged(run) && chainsIn(run)[0]?.chain.includes(run.process) && isHeardInTime(run))
+      .tolerated('{process} is back before the failure timeout of {timeout}, so the chain does not change.'),
+    when({ on: 'wipe' }).tolerated(
+      '{process} stays in the chain, but serves no request until {predecessor}, its predecessor, has sent it all updates.',
+    ),
+    when({ on: ['drop', 'delay', 'cut', 'partition'], types: ['Locate'] })
+      .and(isAnsweredAnyway)
+      .ifHarmless('{from} asks the control plane only to check the chain, and meanwhile uses the one it knows.'),
+    when({ on: ['drop', 'delay', 'cut', 'partition'], hits: 'one', types: ['Alive'] })
+      .and((run) => isUnchanged(run) && usesLeases(run.world))
+      .ifHarmless('A lease lasts {lease}, and the answer to any later heartbeat renews it.'),
+  ]),
 };
 
 function usesLeases(world: World): boolean {
@@ -63,89 +81,37 @@ function usesLeases(world: World): boolean {
   });
 }
 
-function ofFault(fault: Fault, run: FaultedRun): Why {
-  const { trace, world, hit, hitsOnly } = run;
-  const options = statesIn(controlPlane, world)[0]?.options;
-  if (options === undefined) return undefined;
-  const chains = chainsSince(fault, trace);
-  const isUnchanged = chains.every(({ epoch }) => epoch === chains[0]?.epoch);
-  if (silences(fault)) return ofOutage(fault, fault.process, options.detectAfter, run);
-  if (fault.kind === 'wipe') return tellRefill(fault, trace);
-  if (fault.kind === 'duplicate')
-    return hitsOnly('Update') && 'Updates are numbered, so a server applies each only once.';
-  if (hitsOnly('Locate') && isAnsweredAnyway(run))
-    return ifHarmless(
-      say`${trace.lanes[trace.from(hit[0] ?? 0)]} asks the control plane only to check the chain, and meanwhile uses the one it knows.`,
-    );
-  const isRenewed = isUnchanged && hitsOnly('Alive') && hit.length === 1 && usesLeases(world);
-  return ifHarmless(
-    isRenewed && say`A lease lasts ${lengthText(leaseOf(options))}, and the answer to any later heartbeat renews it.`,
-  );
-}
-
 /** The chain that the control plane has when the fault begins, and its later ones. */
-function chainsSince({ at }: Fault, trace: Trace): readonly Announced[] {
-  const all = stepsIn('configure', trace).filter(({ process }) => isController(process));
+function chainsIn({ steps, at }: Run) {
+  const all = steps('configure').filter(({ process }) => isController(process));
   const epoch = Math.max(0, ...all.filter((one) => one.at <= at).map(({ detail }) => detail.epoch));
   return all.map(({ detail }) => detail).filter((detail) => detail.epoch >= epoch);
 }
 
-function ofOutage(fault: Fault, process: string, timeout: number, run: FaultedRun): Why {
-  const { scenario, trace, world, hit } = run;
-  const chains = chainsSince(fault, trace);
-  if (!scenario.processes.includes(process) || chains.length === 0) return undefined;
-  if (isController(process)) {
-    if (scenario.processes.filter(isController).length > 1) return undefined;
-    const leases = usesLeases(world) ? say` and renews the read leases` : '';
-    return ifHarmless(say`Reads and writes do not pass through ${process}, which only forms the chain${leases}.`);
-  }
-  if (chains.every(({ chain }) => !chain.includes(process)))
-    return hit.some((id) => trace.word(id) === 'Request')
-      ? undefined
-      : ifHarmless(say`${process} is already out of the chain, so no request depends on it.`);
-  const until = endOf(fault) ?? Infinity;
-  const isHeard = eventsOfKind(trace, 'receive').some(
-    (id) =>
-      trace.at(id) >= until &&
-      trace.at(id) <= fault.at + timeout &&
-      trace.word(trace.cause(id)) === 'Heartbeat' &&
-      trace.lanes[trace.from(id)] === process,
-  );
-  return (
-    isHeard &&
-    chains.every(({ epoch }) => epoch === chains[0]?.epoch) &&
-    say`${process} is back before the failure timeout of ${lengthText(timeout)}, so the chain does not change.`
-  );
+const isUnchanged = (run: Run): boolean => new Set(chainsIn(run).map(({ epoch }) => epoch)).size === 1;
+const timeoutIn = ({ world }: Run): number => statesIn(controlPlane, world)[0]?.options.detectAfter ?? 0;
+const isHeardInTime = (run: Run): boolean =>
+  run
+    .received('Heartbeat')
+    .some(({ from, at }) => from === run.process && run.until <= at && at <= run.at + timeoutIn(run));
+
+function leaseIn({ world }: Run): string | undefined {
+  return statesIn(controlPlane, world).map(({ options }) => lengthText(leaseOf(options)))[0];
 }
 
 /** A server that has lost its disk keeps its place, and catches up from its predecessor. */
-function tellRefill(fault: Extract<Fault, { kind: 'wipe' }>, trace: Trace): Words | undefined {
-  const { process } = fault;
-  const chains = chainsSince(fault, trace);
-  const sync = stepsIn('sync', trace, { process }).find(({ at }) => at > fault.at);
-  if (!sync?.detail.last) return undefined;
-  const [first, ...later] = chains
-    .filter(({ epoch }) => epoch <= sync.detail.epoch)
-    .map(({ chain }) => chain[chain.indexOf(process) - 1]);
-  return first !== undefined && later.every((one) => one === first)
-    ? say`${process} stays in the chain, but serves no request until ${first}, its predecessor, has sent it all updates.`
-    : undefined;
+function refillerIn(run: Run): ProcessId | undefined {
+  const [sync] = run.later('sync', run.process);
+  const chains = chainsIn(run).filter(({ epoch }) => sync?.detail.last && epoch <= sync.detail.epoch);
+  const [first, ...others] = new Set(chains.map(({ chain }) => chain[chain.indexOf(run.process) - 1]));
+  return others.length === 0 ? first : undefined;
 }
 
 /** Each question for the chain that the fault hits goes out beside a request that a server carries out. */
-function isAnsweredAnyway({ trace, hit }: FaultedRun): boolean {
-  const sends = eventsOfKind(trace, 'send');
-  return hit.every((locate) => {
-    const request = sends.findLast(
-      (id) => id < locate && trace.cause(id) === trace.cause(locate) && trace.word(id) === 'Request',
-    );
-    const number = request === undefined ? undefined : payloadAt('Request', trace, request)?.request;
-    return (
-      trace.from(locate) === trace.from(hit[0] ?? locate) &&
-      sends.some((id) => {
-        const reply = trace.to(id) === trace.from(locate) ? payloadAt('Reply', trace, id) : undefined;
-        return reply?.done && reply.request === number;
-      })
-    );
+function isAnsweredAnyway({ trace, hit, sent, from }: Run): boolean {
+  return hit().every((locate) => {
+    const request = sent('Request').findLast(({ id }) => id < locate.id && trace.cause(id) === trace.cause(locate.id));
+    const replies = sent('Reply').filter(({ to, payload }) => to === from && payload.done);
+    return locate.from === from && replies.some(({ payload }) => payload.request === request?.payload.request);
   });
 }

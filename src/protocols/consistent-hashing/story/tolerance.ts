@@ -1,25 +1,27 @@
-/** Orders are numbered and repeated, and the controller serves no key. */
-import { say } from '#say';
-import { eventsOfKind, ifHarmless, silences, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { isServer, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
 import { server, stopsServing } from '../algorithm/server.ts';
 
+const ONCE = 'Each change has a number, so a server hands over or takes its keys only once.';
+
 export const tolerance: Tolerance = {
   despite: ['serve-while-moving'],
-  ofFault(fault, { scenario, trace, world, hit }) {
-    const isServer = (lane: number) => scenario.processes.includes(trace.lanes[lane] ?? '');
-    const isHandover = hit.length > 0 && hit.every((id) => isServer(trace.from(id)) && isServer(trace.to(id)));
-    const once = 'Each change has a number, so a server hands over or takes its keys only once.';
-    if (fault.kind === 'trigger') return fault.timer === 'resend' && once;
-    if (fault.kind === 'duplicate') return isHandover && once;
-    if (hit.length === 0 && silences(fault) && isController(fault.process))
-      return ifHarmless(say`${fault.process} only changes the list of servers, and they serve their keys without it.`);
-    if (!isHandover || fault.kind === 'delay' || !statesIn(server, world).every((state) => stopsServing(state)))
-      return undefined;
-    const since = trace.at(Math.min(...hit));
-    return (
-      eventsOfKind(trace, 'send').some((id) => trace.at(id) > since && trace.word(id) === 'Move') &&
-      'The controller repeats its order until the handover is confirmed, and the old owner keeps its copy until then.'
-    );
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ timer: 'resend' }).tolerated(ONCE),
+    when({ on: 'silence', process: isController, hits: 'none' }).ifHarmless(
+      '{process} only changes the list of servers, and they serve their keys without it.',
+    ),
+    {
+      provided: ({ hit, scenario }) =>
+        hit().every(({ from, to }) => isServer(from, scenario) && isServer(to, scenario)),
+    },
+    when({ on: 'duplicate' }).tolerated(ONCE),
+    { provided: ({ world }) => statesIn(server, world).every((state) => stopsServing(state)) },
+    when({ on: 'loss' })
+      .and(({ sent, trace, send }) => sent('Move').some(({ at }) => at > trace.at(send)))
+      .tolerated(
+        'The controller repeats its order until the handover is confirmed, and the old owner keeps its copy until then.',
+      ),
+  ]),
 };

@@ -2,30 +2,28 @@
 
 import { say } from '#say';
 import { independentReplicas, statesIn, type Tolerance, type World } from '../../../core/sim/define.ts';
-import { type CatchingUp, ofReplicaFault } from '../../common/replica-tolerance.ts';
+import { replicaReasons } from '../../common/replica-tolerance.ts';
 import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { comparesTags } from '../algorithm/types/or-set.ts';
 import { replicationOf, survivorsAgree } from './work.ts';
 
-const CATCHING_UP: CatchingUp = {
-  survivorsAgree,
-  replicationOf,
-  mergesSafely,
-  timer: { name: 'sync', why: 'A sync only asks for missing updates, so it can come at any time.' },
-  anyOrder: {
-    State: 'A merge gives the same result however late or often a state arrives.',
-    Operations: 'A replica applies each operation once, and only after all that it depends on.',
-    Sync: 'A sync only asks for missing updates, so it can come late or twice.',
-  },
-  afterLoss: 'Replicas regularly tell each other which updates they have, and are then sent the missing ones.',
-  afterWipe: (process) => say`Another replica still has the updates, and a sync brings them back to ${process}.`,
-};
-
 export const tolerance: Tolerance = {
   despite: ['merge-by-union', 'merge-by-sum'],
   ...independentReplicas,
-  ofFault: (fault, run) => ofReplicaFault(CATCHING_UP, fault, run),
+  reasons: replicaReasons({
+    survivorsAgree,
+    replicationOf,
+    mergesSafely,
+    timer: { name: 'sync', why: 'A sync only asks for missing updates, so it can come at any time.' },
+    anyOrder: {
+      State: 'A merge gives the same result however late or often a state arrives.',
+      Operations: 'A replica applies each operation once, and only after all that it depends on.',
+      Sync: 'A sync only asks for missing updates, so it can come late or twice.',
+    },
+    afterLoss: 'Replicas regularly tell each other which updates they have, and are then sent the missing ones.',
+    afterWipe: (process) => say`Another replica still has the updates, and a sync brings them back to ${process}.`,
+  }),
 };
 
 function mergesSafely(world: World): boolean {

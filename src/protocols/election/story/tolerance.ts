@@ -1,25 +1,19 @@
 /** Silence starts an election. */
 import { say } from '#say';
-import { own } from '../../../core/base/own.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { timeText } from '../../../core/base/words.ts';
 import {
-  type EventId,
   eventsOfKind,
-  ifHarmless,
+  type Incident,
+  type ProcessId,
+  reasonTable,
   type Tolerance,
-  type Trace,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { leadersAmong, runningNodes } from './work.ts';
 
-const COPIES: Readonly<Record<string, string>> = {
-  Answer: 'One OK is enough to make a node yield, so a second one changes nothing.',
-  Coordinator: 'The copy names the same leader again, so it changes nothing.',
-  Ping: 'A ping only asks whether the leader is alive, so a copy changes nothing.',
-  Pong: 'The answer only shows that the leader is alive, so a copy changes nothing.',
-};
+const leaderIn = ({ world }: Pick<Incident, 'world'>): ProcessId => leadersAmong(runningNodes(world))[0] ?? '';
 
 export const tolerance: Tolerance = {
   despite: ['wait-too-short'],
@@ -30,33 +24,33 @@ export const tolerance: Tolerance = {
       without: [leader],
       text: say`${process} gets no answer from its leader ${leader}, and starts an election at ${timeText(at)}.`,
     })),
-  ofFault(fault, { scenario, trace, world, hit: [send] }) {
-    if (fault.kind === 'duplicate' && send !== undefined) {
-      const text = own(COPIES, trace.word(send));
-      return text && !movesOnBeforeCopy(trace, send) ? ifHarmless(text) : undefined;
-    }
-    const [leader, rival] = leadersAmong(runningNodes(world));
-    if (leader === undefined || rival !== undefined) return undefined;
-    const isHighest = byRank(withStatus(world, 'up', scenario.processes)).at(-1) === leader;
-    if (fault.kind === 'restart')
-      return isHighest && say`An election picks the highest running node, and that is ${leader}.`;
-    if (fault.kind !== 'crash' || !isHighest || byRank([fault.process, leader])[0] === leader) return undefined;
-    const isSkipped = stepsIn('skip', trace).some(
-      ({ at, detail }) => at >= fault.at && detail.successor === fault.process,
-    );
-    if (isSkipped && send !== undefined)
-      return say`The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`;
-    if (stepsIn('suspect', trace).some(({ at, detail }) => at >= fault.at && detail.leader === fault.process))
-      return undefined;
-    if (!stepsIn('follow', trace).some(({ at }) => at >= fault.at)) return undefined;
-    return ifHarmless(say`These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`);
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    // If the receiver handles something else before the copy, that may be news to it.
+    when({ on: 'duplicate', hits: 'one' })
+      .and(
+        ({ trace, send, arrivals: [first, copy] }) =>
+          first &&
+          copy &&
+          !eventsOfKind(trace, 'step').some(
+            (id) => trace.lane(id) === trace.to(send) && trace.at(id) > first.at && id < copy.id,
+          ),
+      )
+      .ifHarmless({
+        Answer: 'One OK is enough to make a node yield, so a second one changes nothing.',
+        Coordinator: 'The copy names the same leader again, so it changes nothing.',
+        Ping: 'A ping only asks whether the leader is alive, so a copy changes nothing.',
+        Pong: 'The answer only shows that the leader is alive, so a copy changes nothing.',
+      }),
+    { provided: ({ world }) => leadersAmong(runningNodes(world)).length === 1 },
+    { provided: (run) => byRank(withStatus(run.world, 'up', run.scenario.processes)).at(-1) === leaderIn(run) },
+    { names: { leader: leaderIn } },
+    when({ on: 'restart' }).tolerated('An election picks the highest running node, and that is {leader}.'),
+    { provided: (run) => byRank([run.process, leaderIn(run)])[0] !== leaderIn(run) },
+    when({ on: 'crash', hits: 'some', namedBy: 'skip.successor' }).tolerated(
+      'The ring skips {process}, which does not acknowledge, and goes on with the next node.',
+    ),
+    when({ on: 'crash', followedBy: 'follow', notNamedBy: 'suspect.leader' }).ifHarmless(
+      'These elections count no votes, so {leader} leads without the lower node {process}.',
+    ),
+  ]),
 };
-
-/** Between a message and its copy, the receiver handles something else, so the copy may be news to it. */
-function movesOnBeforeCopy(trace: Trace, send: EventId): boolean {
-  const [first = 0, copy = 0] = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
-  return eventsOfKind(trace, 'step').some(
-    (id) => trace.lane(id) === trace.to(send) && trace.at(id) > trace.at(first) && id < copy,
-  );
-}

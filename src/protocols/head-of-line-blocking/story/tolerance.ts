@@ -1,33 +1,23 @@
-/** Why the page does not wait for an acknowledgement, and why a copy does no harm. */
-import { say } from '#say';
-import { type Fault, type FaultedRun, ifHarmless, type Tolerance, type Why } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
   despite: ['deliver-out-of-order', 'no-de-duplication', 'no-retransmission'],
-  ofFault,
-};
-
-function ofFault(fault: Fault, { scenario: { flaws }, trace, hit }: FaultedRun): Why {
-  const { kind } = fault;
-  const dropsCopies = !flaws.includes('no-de-duplication');
-  if (kind === 'trigger' && fault.timer === 'retransmit')
-    return (
-      dropsCopies &&
-      stepsIn('declare-lost', trace, { process: fault.process }).some(({ at }) => at === fault.at) &&
-      say`The timer only makes ${fault.process} send one packet again, and a browser drops a packet that it already has.`
-    );
-  const [send, second] = hit;
-  if (send === undefined || second !== undefined || (kind !== 'drop' && kind !== 'delay')) return undefined;
-  const from = trace.lanes[trace.from(send)];
-  if (trace.word(send) === 'Ack') {
-    if (flaws.includes('no-retransmission'))
-      return say`${from} already has the packet, and this server never sends one again, so the ack changes nothing.`;
-    const text = say`${from} already has the packet, so without the ack the server at worst sends a needless copy.`;
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ timer: 'retransmit', unless: ['no-de-duplication'] })
+      .and(({ later, process, at }) => later('declare-lost', process)[0]?.at === at)
+      .tolerated(
+        'The timer only makes {process} send one packet again, and a browser drops a packet that it already has.',
+      ),
+    when({ on: ['drop', 'delay'], hits: 'one', types: ['Ack'], flaw: 'no-retransmission' }).tolerated(
+      '{from} already has the packet, and this server never sends one again, so the ack changes nothing.',
+    ),
     // An ack also reveals earlier losses, so the page may wait longer without it.
-    return dropsCopies ? ifHarmless(text) : undefined;
-  }
-  return (
-    trace.word(send) === 'GetAck' && say`${from} already has the request, so its response does not depend on this ack.`
-  );
-}
+    when({ on: ['drop', 'delay'], hits: 'one', types: ['Ack'], unless: ['no-de-duplication'] }).ifHarmless(
+      '{from} already has the packet, so without the ack the server at worst sends a needless copy.',
+    ),
+    when({ on: ['drop', 'delay'], hits: 'one', types: ['GetAck'] }).tolerated(
+      '{from} already has the request, so its response does not depend on this ack.',
+    ),
+  ]),
+};

@@ -1,14 +1,5 @@
-/** Statements are numbered, and only a commit survives a crash. */
-import { say } from '#say';
-import {
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  harmful,
-  type Tolerance,
-  type Why,
-} from '../../../core/sim/define.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { isServer, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
   despite: [
@@ -19,28 +10,15 @@ export const tolerance: Tolerance = {
     'no-deadlock-detection',
     'no-predicate-locks',
   ],
-  ofFault: (fault, run) => ofCrash(fault, run) || ofMessage(fault, run),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'crash', process: isServer, restarts: true })
+      .and(({ later, trace, restart }) => later('decide').some(({ id }) => trace.cause(id) === restart))
+      .harmful('Only committed transactions survive a crash, so the database rolls back those that were open.'),
+    when({ on: 'duplicate' })
+      .and(({ type }) => type !== 'Result')
+      .tolerated('The database knows each statement by its number, so it does not run the copy.'),
+    when({ on: 'drop', types: ['Result'] }).harmful(
+      'The database repeats an answer only when {to} times out and asks again.',
+    ),
+  ]),
 };
-
-function ofCrash(fault: Fault, { scenario, trace }: FaultedRun): Why {
-  if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process)) return undefined;
-  const restart = eventsOfKind(trace, 'restart').find(
-    (id) => trace.at(id) >= fault.at && trace.lanes[trace.lane(id)] === fault.process,
-  );
-  if (!stepsIn('decide', trace).some(({ id }) => trace.cause(id) === restart)) return undefined;
-  return harmful('Only committed transactions survive a crash, so the database rolls back those that were open.');
-}
-
-function ofMessage({ kind }: Fault, { trace, hit: [send] }: FaultedRun): Why {
-  if (send === undefined) return undefined;
-  const reply = payloadAt('Result', trace, send);
-  const client = trace.lanes[reply ? trace.to(send) : trace.from(send)];
-  const copies = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send).length - 1;
-  if (kind === 'duplicate')
-    return copies > 0 && !reply && 'The database knows each statement by its number, so it does not run the copy.';
-  return (
-    kind === 'drop' &&
-    reply !== undefined &&
-    harmful(say`The database repeats an answer only when ${client} times out and asks again.`)
-  );
-}

@@ -2,38 +2,39 @@
 import { say } from '#say';
 import { exactLength, timeText } from '../../../core/base/words.ts';
 import {
-  type Fault,
-  type FaultedRun,
-  ifHarmless,
+  type EventId,
+  type Incident,
   majorityNeed,
-  silences,
+  type ProcessId,
+  reasonTable,
   statesIn,
   type Tolerance,
-  type Why,
 } from '../../../core/sim/define.ts';
-import { endsOf } from '../../../story/find-messages.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { holderMachine } from '../algorithm/holder.ts';
-import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { currentGrant } from './owner.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
+
+const UPDATING = ['Fetch', 'Value', 'Write', 'Written'] as const;
+
+const holderIn = ({ trace }: Run): ProcessId => currentGrant(trace)?.detail.client ?? '';
+const ttlIn = ({ world }: Run): number => statesIn(holderMachine, world)[0]?.options.ttl ?? 0;
+const renewalIn = (run: Run) => run.later('renew').findLast(({ detail }) => detail.client === holderIn(run));
+const lastHit = ({ hit }: Run): EventId => hit().at(-1)?.id ?? 0;
 
 export const tolerance: Tolerance = {
   despite: ['trust-local-clock', 'no-check-at-store', 'forget-grants', 'never-expire', 'forge-token'],
-  ofFault,
   needs: ({ scenario: { processes } }) => {
     const stores = storesOf(processes);
     const rule = (count: number) =>
       `a lease needs ${stores.length > 1 ? `${count}, a majority` : 'the store to grant and renew it'}`;
+    const [among, by] = [playing('holder', processes), stores.length > 1 ? [] : stores];
     return [
       majorityNeed(stores, 'members of the store', rule),
       { among: playing('resource', processes), count: 1, noun: 'resources', rule: 'every write needs it' },
-      {
-        among: playing('holder', processes),
-        count: 1,
-        by: stores.length > 1 ? [] : stores,
-        noun: 'clients',
-        rule: 'a write needs one client with the lease',
-      },
+      { among, count: 1, by, noun: 'clients', rule: 'a write needs one client with the lease' },
     ];
   },
   recoveries: ({ trace }) =>
@@ -41,62 +42,42 @@ export const tolerance: Tolerance = {
       const expiry = lastStep('expire', trace.prefix(id));
       const former = expiry?.detail.client;
       if (!former || former === detail.client || expiry.id < (grants[index - 1]?.id ?? 0)) return [];
-      return {
-        at,
-        process,
-        without: [former],
-        text: say`The lease of ${former} expires by itself, and ${detail.client} gets it at ${timeText(at)}.`,
-      };
+      const text = say`The lease of ${former} expires by itself, and ${detail.client} gets it at ${timeText(at)}.`;
+      return { at, process, without: [former], text };
     }),
-  ofClock: ({ kind }, { scenario }) =>
-    kind === 'skew' &&
-    !scenario.flaws.includes('trust-local-clock') &&
-    'A skew moves only the time of day, and leases are timed on monotonic clocks, which do not jump.',
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { ttl: (run) => exactLength(ttlIn(run)), holder: holderIn, rival: rivalIn } },
+    when({ on: 'skew', unless: ['trust-local-clock'] }).tolerated(
+      'A skew moves only the time of day, and leases are timed on monotonic clocks, which do not jump.',
+    ),
+    // The rest is about a lease that began before the fault, and is still in use at the end.
+    { provided: ({ trace, at, send }) => (currentGrant(trace)?.at ?? Infinity) <= (send < 0 ? at : trace.at(send)) },
+    { provided: (run) => (renewalIn(run)?.at ?? -Infinity) >= run.world.at - ttlIn(run) },
+    when({ on: ['pause', 'isolate'], unless: ['never-expire'] })
+      .and((run) => run.process === holderIn(run) && (renewalIn(run)?.at ?? 0) >= run.until)
+      .tolerated('The lease lasts {ttl}, and {process} is back in time to renew it.'),
+    { provided: (run) => run.process !== holderIn(run) },
+    when({ on: ['silence', 'loss', 'delay'] })
+      .and(({ hit }) => hit(...UPDATING).length === 0)
+      .ifHarmless('{rival} only waits for the lease, and {holder}, which has it, needs nothing from {rival}.'),
+    when({ on: 'drop', types: UPDATING })
+      .and((run) => [run.from, run.to].includes(holderIn(run)) && writesAgain(run))
+      .tolerated('The lease does not depend on the resource, so {holder} keeps it and goes on with its next update.'),
+    when({ on: ['loss', 'delay'], types: ['Renew', 'Renewed', 'Acquire', 'Deny'], unless: ['never-expire'] })
+      .and((run) => run.hit('Renew', 'Renewed').length > 0 && (renewalIn(run)?.id ?? 0) > lastHit(run))
+      .tolerated('The lease lasts {ttl}, so {holder} has time to try again, and renews it before it expires.'),
+  ]),
 };
 
-const UPDATING = ['Fetch', 'Value', 'Write', 'Written'];
+/** The waiting client that the fault stops, or whose messages it hits. */
+function rivalIn(run: Run): ProcessId | undefined {
+  const { scenario, process, hit, earlier } = run;
+  const isHit = (id: ProcessId) => (process ? id === process : hit().every(({ from, to }) => [from, to].includes(id)));
+  const rival = playing('holder', scenario.processes).find((id) => id !== holderIn(run) && isHit(id));
+  return rival && earlier('role', rival).at(-1)?.detail.role !== 'holder' ? rival : undefined;
+}
 
-function ofFault(fault: Fault, { scenario, trace, world, hit, hitsOnly }: FaultedRun): Why {
-  const writes = stepsIn('write', trace).filter(({ detail }) => detail.accepted);
-  if (fault.kind === 'duplicate') return undefined;
-  const [first] = hit;
-  const grant = currentGrant(trace);
-  const holder = grant?.detail.client;
-  const options = statesIn(holderMachine, world)[0]?.options;
-  // The rest is about a lease that began before the fault, and is still in use at the end.
-  if (!grant || !holder || !options || grant.at > (first === undefined ? fault.at : trace.at(first))) return undefined;
-  const renewal = lastStep('renew', trace, ({ detail }) => detail.client === holder);
-  if (renewal === undefined || renewal.at < world.at - options.ttl || renewal.at <= fault.at) return undefined;
-  const last = hit.at(-1) ?? 0;
-  const expires = !scenario.flaws.includes('never-expire');
-  const isBack = 'until' in fault && renewal.at >= (fault.until ?? Infinity);
-  const lasts = say`The lease lasts ${exactLength(options.ttl)}`;
-  const stopped = silences(fault) ? fault.process : undefined;
-  if (stopped === holder)
-    return fault.kind !== 'crash' && expires && isBack && say`${lasts}, and ${holder} is back in time to renew it.`;
-  const rivals = playing('holder', scenario.processes).filter((id) => id !== holder);
-  const rival = rivals.find((id) =>
-    stopped ? id === stopped : hit.length > 0 && hit.every((send) => Object.values(endsOf(trace, send)).includes(id)),
-  );
-  const role = rival && lastStep('role', trace, ({ process, at }) => process === rival && at <= fault.at)?.detail.role;
-  if (rival && role !== 'holder' && hit.every((id) => !UPDATING.includes(trace.word(id))))
-    return ifHarmless(
-      say`${rival} only waits for the lease, and ${holder}, which has it, needs nothing from ${rival}.`,
-    );
-  if (
-    fault.kind === 'drop' &&
-    hitsOnly(...UPDATING) &&
-    first !== undefined &&
-    writes.some(({ id, detail }) => trace.cause(trace.cause(id)) > last && detail.client === holder) &&
-    Object.values(endsOf(trace, first)).includes(holder)
-  )
-    return say`The lease does not depend on the resource, so ${holder} keeps it and goes on with its next update.`;
-  const hitsRenewal = hit.some((id) => ['Renew', 'Renewed'].includes(trace.word(id)));
-  const hitsStore = hitsRenewal && hitsOnly('Renew', 'Renewed', 'Acquire', 'Deny');
-  return (
-    hitsStore &&
-    expires &&
-    renewal.id > last &&
-    say`${lasts}, so ${holder} has time to try again, and renews it before it expires.`
-  );
+function writesAgain(run: Run): boolean {
+  const writes = run.later('write').filter(({ detail }) => detail.accepted && detail.client === holderIn(run));
+  return writes.some(({ id }) => run.trace.cause(run.trace.cause(id)) > lastHit(run));
 }

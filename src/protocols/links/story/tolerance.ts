@@ -1,23 +1,20 @@
 /** The stream does not depend on the outsider. */
-import type { Fault, FaultedRun, Tolerance, Why } from '../../../core/sim/define.ts';
+import { reasonTable, type Scenario, type Tolerance } from '../../../core/sim/define.ts';
 import * as strings from '../strings.ts';
 
 export const tolerance: Tolerance = {
   despite: ['no-de-duplication', 'no-retransmission', 'accept-unsigned'],
-  ofFault,
+  reasons: reasonTable((when) => [
+    { provided: ({ fault, scenario }) => fault.kind !== 'corrupt' && !mayDeceive(scenario) },
+    when().tolerated(({ scenario, process, hit, send }) => {
+      const [, receiver = '', outsider] = scenario.processes;
+      const isHit = process ? process === outsider : send >= 0 && hit().every(({ from }) => from === outsider);
+      return isHit && outsider && strings.isNoPart(outsider, receiver);
+    }),
+  ]),
 };
 
-function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
-  const [, receiver = '', outsider] = scenario.processes;
-  const refusesForgeries =
-    scenario.network.transport === 'authenticated' && !scenario.flaws.includes('accept-unsigned');
-  const mayDeceive = scenario.faults.some(
-    (one) => one.kind === 'corrupt' && !(refusesForgeries && one.behaviour === 'forge'),
-  );
-  if (outsider === undefined || mayDeceive || fault.kind === 'corrupt') return undefined;
-  const isAtOutsider =
-    'process' in fault
-      ? fault.process === outsider
-      : hit.length > 0 && hit.every((id) => trace.lanes[trace.from(id)] === outsider);
-  return isAtOutsider && strings.isNoPart(outsider, receiver);
+function mayDeceive({ network, flaws, faults }: Scenario): boolean {
+  const refusesForgeries = network.transport === 'authenticated' && !flaws.includes('accept-unsigned');
+  return faults.some((one) => one.kind === 'corrupt' && !(refusesForgeries && one.behaviour === 'forge'));
 }

@@ -1,61 +1,39 @@
 /** Any worker can do any task. */
-
 import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
-import { eventsOfKind, type Fault, type FaultedRun, type Tolerance, type Why } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
 
 export const tolerance: Tolerance = {
   despite: ['keep-lost-maps', 'write-in-place'],
-  ofFault: (fault, run) => ofEarlyPing(fault, run) || ofWorker(fault, run) || ofPings(fault, run),
   recoveries: ({ scenario, trace }) =>
     stepsIn('fail', trace)
       .filter(({ detail }) => detail.maps.length === 0 || !scenario.flaws.includes('keep-lost-maps'))
-      .map(({ at, process, detail: { worker } }) => ({
-        at,
-        process,
-        without: [worker],
-        text: say`${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
-      })),
+      .map(({ at, process, detail: { worker } }) => {
+        const text = say`${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`;
+        return { at, process, without: [worker], text };
+      }),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { master: MASTER, missedPings: MISSED_PINGS } },
+    when({ timer: 'ping', notFollowedBy: ['fail'] }).tolerated(
+      '{master} only checks on its workers sooner, and marks none of them as failed.',
+    ),
+    when({ on: ['drop', 'delay'], types: ['Ping', 'Pong'], notFollowedBy: ['fail'] }).tolerated(
+      '{master} gives a worker up only after {missedPings} missed pings in a row.',
+    ),
+    when({ on: ['crash', 'pause'], process: isWorker, followedBy: 'end' })
+      .and(
+        ({ later, sent, process, at }) =>
+          later('finish', process).length === 0 && !sent('Region').some((one) => one.from === process && one.at > at),
+      )
+      .tolerated('Any worker can do any task, so the others finish the job without {process}.'),
+    { provided: ({ scenario }) => scenario.options.randomMap !== true },
+    when({ on: 'trigger', process: isWorker }).tolerated(
+      'A task’s result depends only on its input, not on when it finishes.',
+    ),
+    when({ on: 'wipe', process: isWorker, namedBy: 'reset.worker' }).tolerated(
+      'A map’s output can always be computed again from the input.',
+    ),
+  ]),
 };
-
-function ofEarlyPing(fault: Fault, { trace }: FaultedRun): Why {
-  const isPing = fault.kind === 'trigger' && fault.timer === 'ping';
-  return (
-    isPing &&
-    stepsIn('fail', trace, { since: fault.at }).length === 0 &&
-    say`${MASTER} only checks on its workers sooner, and marks none of them as failed.`
-  );
-}
-
-function ofWorker(fault: Fault, { scenario, trace }: FaultedRun): Why {
-  if (!('process' in fault) || !isWorker(fault.process)) return undefined;
-  const { process, at } = fault;
-  if (fault.kind === 'trigger')
-    return scenario.options.randomMap !== true && 'A task’s result depends only on its input, not on when it finishes.';
-  if (fault.kind === 'crash' || fault.kind === 'pause') {
-    const servesOutput = eventsOfKind(trace, 'send').some(
-      (id) => trace.at(id) > at && trace.word(id) === 'Region' && trace.lanes[trace.from(id)] === process,
-    );
-    const isLeftOut =
-      !servesOutput &&
-      stepsIn('end', trace).some((end) => end.at > at) &&
-      stepsIn('finish', trace, { process }).every((step) => step.at <= at);
-    return isLeftOut && say`Any worker can do any task, so the others finish the job without ${process}.`;
-  }
-  if (fault.kind !== 'wipe') return undefined;
-  const isRepeated = stepsIn('reset', trace).some((step) => step.at >= at && step.detail.worker === process);
-  return (
-    isRepeated && scenario.options.randomMap !== true && 'A map’s output can always be computed again from the input.'
-  );
-}
-
-function ofPings({ kind }: Fault, { trace, hit: [first = 0], hitsOnly }: FaultedRun): Why {
-  const isBrief = (kind === 'drop' || kind === 'delay') && hitsOnly('Ping', 'Pong');
-  return (
-    isBrief &&
-    !stepsIn('fail', trace).some(({ id }) => id > first) &&
-    say`${MASTER} gives a worker up only after ${MISSED_PINGS} missed pings in a row.`
-  );
-}

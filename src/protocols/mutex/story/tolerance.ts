@@ -1,73 +1,52 @@
-/** None of the algorithms has a timeout: they bear any delay, and no loss. */
-import { say } from '#say';
-import {
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  harmful,
-  ifHarmless,
-  silences,
-  statesIn,
-  type Tolerance,
-  type Trace,
-  type Why,
-} from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
+
+const algorithmIn = ({ world }: Run): string | undefined => statesIn(node, world)[0]?.options.algorithm;
 
 export const tolerance: Tolerance = {
   despite: ['no-tie-break', 'no-fifo', 'forget-queue', 'second-token'],
-  ofFault,
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    // These reasons explain a wait, but not why two nodes are inside.
+    { provided: (run) => !hasOverlap(run) },
+    when({ on: 'delay', arrives: true, unless: 'any flaw' }).tolerated(
+      'The algorithm has no timeouts, so a late message can only make a node wait.',
+    ),
+    when({ on: 'duplicate', types: ['Reply', 'Grant'] }).tolerated(
+      'A permission names the request that it answers, so its copy cannot let a node in again.',
+    ),
+    when({ on: 'pause' })
+      .and(({ earlier, process }) => earlier('enter', process).length > earlier('exit', process).length)
+      .harmful('{process} is in the critical section, and no other node can enter until {process} leaves it.'),
+    when({ on: 'silence' })
+      .and((run) => algorithmIn(run) === 'token-ring')
+      .harmful('The token must pass every node of the ring, {process} too.'),
+    when({ on: 'silence' })
+      .and((run) => algorithmIn(run) !== 'central' && isAwaited(run))
+      .harmful('A node enters only with a reply from every other node, {process} too.'),
+    { provided: (run) => algorithmIn(run) === 'central' },
+    when({ on: 'silence' })
+      .and(({ world, process }) => statesIn(node, world).some((state) => coordinatorOf(state) === process))
+      .harmful('{process} is the coordinator, and every entry needs its grant.'),
+    when({ on: 'silence' })
+      .and(({ meanwhile, process }) => meanwhile('enter').some((one) => one.process !== process))
+      .ifHarmless('A node needs only the coordinator’s grant, and no permission from {process}.'),
+  ]),
 };
 
-function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why {
-  const [state] = statesIn(node, world);
-  // These reasons explain a wait, but not why two nodes are inside.
-  if (state === undefined || hasOverlap(trace)) return undefined;
-  const { algorithm } = state.options;
-  if (fault.kind === 'delay')
-    return scenario.flaws.length === 0 && 'The algorithm has no timeouts, so a late message can only make a node wait.';
-  if (
-    fault.kind === 'duplicate' &&
-    algorithm !== 'token-ring' &&
-    hit.some((id) => ['Reply', 'Grant'].includes(trace.word(id)))
-  )
-    return 'A permission names the request that it answers, so its copy cannot let a node in again.';
-  if (!silences(fault)) return undefined;
-  const { process, at, until = Infinity } = fault;
-  const isEarlier = (step: { readonly at: number }) => step.at < at;
-  const entries = stepsIn('enter', trace, { process }).filter(isEarlier).length;
-  const isInside = entries > stepsIn('exit', trace, { process }).filter(isEarlier).length;
-  if (isInside && fault.kind === 'pause')
-    return harmful(say`${process} is in the critical section, and no other node can enter until ${process} leaves it.`);
-  if (algorithm === 'token-ring') return harmful(say`The token must pass every node of the ring, ${process} too.`);
-  if (algorithm !== 'central')
-    return isAwaited(process, at, until, trace)
-      ? harmful(say`A node enters only with a reply from every other node, ${process} too.`)
-      : undefined;
-  if (process === coordinatorOf(state))
-    return harmful(say`${process} is the coordinator, and every entry needs its grant.`);
-  const othersEnter = stepsIn('enter', trace).some((one) => one.at >= at && one.at < until && one.process !== process);
-  return othersEnter && ifHarmless(say`A node needs only the coordinator’s grant, and no permission from ${process}.`);
-}
-
-/** Another node asks `process` before `until`, and has not entered by `since`. */
-function isAwaited(process: string, since: number, until: number, trace: Trace): boolean {
-  const entries = stepsIn('enter', trace).filter(({ at }) => at < since);
-  return eventsOfKind(trace, 'send').some(
-    (id) =>
-      trace.word(id) === 'Request' &&
-      trace.lanes[trace.to(id)] === process &&
-      trace.at(id) < until &&
-      !entries.some((entry) => entry.id > id && entry.process === trace.lanes[trace.from(id)]),
-  );
+/** Another node asks the silent one before the fault ends, and has not entered when it begins. */
+function isAwaited({ sent, earlier, process, until }: Run): boolean {
+  const requests = sent('Request').filter(({ to, at }) => to === process && at < until);
+  return requests.some(({ id, from }) => earlier('enter', from).every((entry) => entry.id < id));
 }
 
 /** A node enters before the previous one has left. */
-function hasOverlap(trace: Trace): boolean {
-  const exits = stepsIn('exit', trace);
-  return stepsIn('enter', trace).some(({ id, process }, index, entries) => {
+function hasOverlap({ steps }: Run): boolean {
+  const exits = steps('exit');
+  return steps('enter').some(({ id, process }, index, entries) => {
     const previous = entries[index - 1];
     return previous && previous.process !== process && !exits.some((exit) => previous.id < exit.id && exit.id < id);
   });

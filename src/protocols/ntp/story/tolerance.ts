@@ -1,17 +1,8 @@
-/** A majority of servers corrects a client’s clock. */
-import { say, type Words } from '#say';
-import {
-  type EventId,
-  type Fault,
-  type FaultedRun,
-  majorityNeed,
-  type Tolerance,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type FoundStep, type Incident, majorityNeed, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { serversIn } from './corrections.ts';
 
-type RoundEnd = { readonly id: EventId; readonly process: string };
+type Run = Incident<typeof messages, typeof steps>;
 
 export const tolerance: Tolerance = {
   despite: ['step-always', 'trust-one-way', 'trust-first-server'],
@@ -20,67 +11,48 @@ export const tolerance: Tolerance = {
     const servers = serversIn(world);
     const rule = (count: number) =>
       `a correction needs ${servers.length > 1 ? `${count} that agree` : 'the server’s reply'}`;
-    return [
-      { ...majorityNeed(servers, 'time servers', rule), by: scenario.processes.filter((id) => !servers.includes(id)) },
-    ];
+    const by = scenario.processes.filter((id) => !servers.includes(id));
+    return [{ ...majorityNeed(servers, 'time servers', rule), by }];
   },
-  ofFault(fault, run) {
-    if (fault.kind === 'trigger' && fault.timer === 'slewEnd')
-      return (
-        stepsIn('adjust', run.trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
-        say`${fault.process} stops one correction early, but measures its remaining error in the next round.`
-      );
-    return tellLostReply(fault, run);
-  },
-  ofClock: ({ process, at }, { trace }) => {
-    if (stepsIn('adjust', trace, { since: at }).some(({ detail }) => detail.left.includes(process)))
-      return say`A majority of the servers agrees on another time, so ${process} is outvoted.`;
-    const next = stepsIn('adjust', trace, { process }).find((step) => step.at > at);
-    return next && say`${process} keeps asking for the time, and corrects its clock by the replies.`;
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { client: (run) => (endWithoutReply('undecided', run) ?? endWithoutReply('adjust', run))?.process } },
+    when({ on: 'clock', namedBy: 'adjust.left' }).tolerated(
+      'A majority of the servers agrees on another time, so {process} is outvoted.',
+    ),
+    when({ on: ['loss', 'delay', 'crash', 'pause'] })
+      .and((run) => {
+        const failed = endWithoutReply('undecided', run);
+        return failed && run.later('adjust', failed.process).some(({ id }) => id > failed.id);
+      })
+      .tolerated(
+        '{client} asks again in every round, so a round without enough replies only postpones its correction.',
+      ),
+    when({ on: ['loss', 'delay', 'crash', 'pause'], unless: ['trust-first-server'] })
+      .and((run) => !endWithoutReply('undecided', run))
+      .tolerated(
+        '{client} waits for the missing reply until its timeout, and then follows the majority that has replied.',
+      ),
+    when({ on: 'clock', does: 'adjust' }).tolerated(
+      '{process} keeps asking for the time, and corrects its clock by the replies.',
+    ),
+    when({ timer: 'slewEnd', does: 'adjust' }).tolerated(
+      '{process} stops one correction early, but measures its remaining error in the next round.',
+    ),
+  ]),
 };
 
-/** What a client does in a round in which the fault has cost it a reply. */
-function tellLostReply(fault: Fault, run: FaultedRun): Words | false {
-  const { scenario, trace } = run;
-  const corrections = stepsIn('adjust', trace, { since: fault.at });
-  const failed = stepsIn('undecided', trace, { since: fault.at }).find((end) => lacksReply(end, fault, run));
-  if (failed !== undefined)
-    return (
-      corrections.some(({ id, process }) => process === failed.process && id > failed.id) &&
-      say`${failed.process} asks again in every round, so a round without enough replies only postpones its correction.`
+/** The first such end of a round that lacks a reply which the fault has hit, or whose server it has stopped. */
+function endWithoutReply(name: 'undecided' | 'adjust', run: Run): FoundStep<unknown> | undefined {
+  const { fault, steps, world, hit } = run;
+  return run.later(name).find((end) => {
+    const poll = steps('poll', end.process).findLast(({ id }) => id < end.id);
+    if (poll === undefined) return false;
+    const replies = steps('exchange', end.process).filter(({ id }) => poll.id < id && id < end.id);
+    const silent = serversIn(world).filter((server) => replies.every(({ detail }) => detail.server !== server));
+    if (fault.kind === 'crash' || fault.kind === 'pause') return silent.includes(run.process) && poll.at < run.until;
+    const own = hit('Request', 'Reply').filter(({ from, to }) => [from, to].includes(end.process));
+    return own.some(
+      ({ from, to, payload }) => payload.round === poll.detail.round && (silent.includes(from) || silent.includes(to)),
     );
-  const partial = corrections.find((end) => lacksReply(end, fault, run));
-  return (
-    partial !== undefined &&
-    !scenario.flaws.includes('trust-first-server') &&
-    say`${partial.process} waits for the missing reply until its timeout, and then follows the majority that has replied.`
-  );
-}
-
-/** The round that ends with this step lacks a reply which the fault has hit, or whose server it has stopped. */
-function lacksReply(end: RoundEnd, fault: Fault, { trace, world, hit }: FaultedRun): boolean {
-  const { process } = end;
-  const poll = stepsIn('poll', trace, { process }).findLast(({ id }) => id < end.id);
-  if (poll === undefined) return false;
-  const replies = stepsIn('exchange', trace, { process }).filter(({ id }) => poll.id < id && id < end.id);
-  const silent = serversIn(world).filter((server) => replies.every(({ detail }) => detail.server !== server));
-  if (fault.kind === 'crash' || fault.kind === 'pause')
-    return silent.includes(fault.process) && poll.at < (fault.until ?? Infinity);
-  return (
-    fault.kind !== 'duplicate' &&
-    hit.some((send) => {
-      const { client, server, round } = exchangeOf(send, trace);
-      return client === process && round === poll.detail.round && silent.includes(server);
-    })
-  );
-}
-
-function exchangeOf(send: EventId, trace: Trace) {
-  const from = trace.lanes[trace.from(send)] ?? '';
-  const to = trace.lanes[trace.to(send)] ?? '';
-  const request = payloadAt('Request', trace, send);
-  return request
-    ? { client: from, server: to, round: request.round }
-    : { client: to, server: from, round: payloadAt('Reply', trace, send)?.round };
+  });
 }

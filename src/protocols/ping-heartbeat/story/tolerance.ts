@@ -1,15 +1,19 @@
 /** Which silences a timeout allows. */
-import { statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { isUnnoticedCrash, silenceOf } from '../../common/detection.ts';
 import { detector } from '../algorithm/detector.ts';
 import * as strings from '../strings.ts';
 
+const slackIn = ({ world }: Incident): number => Math.max(...statesIn(detector, world).map(({ timeout }) => timeout));
+
 export const tolerance: Tolerance = {
   despite: ['never-trust-again', 'old-deadline'],
-  ofFault(fault, run) {
-    const slack = Math.max(...statesIn(detector, run.world).map(({ timeout }) => timeout));
-    if (fault.kind === 'crash') return isUnnoticedCrash(fault, run, slack) && strings.quickRestart(fault.process);
-    const hitsNotice = run.hit.some((id) => run.trace.word(id) === 'CrashNotice');
-    return !hitsNotice && silenceOf(fault, run, slack) === 'short' && strings.shortSilence;
-  },
+  reasons: reasonTable((when) => [
+    when({ on: 'crash' })
+      .and((run) => isUnnoticedCrash(run, slackIn(run)))
+      .tolerated(({ process }) => strings.quickRestart(process)),
+    when()
+      .and((run) => run.hit('CrashNotice').length === 0 && silenceOf(run, slackIn(run)) === 'short')
+      .tolerated(strings.shortSilence),
+  ]),
 };

@@ -1,14 +1,5 @@
-/** A majority keeps working, and one vote declares nobody dead. */
-import { say, type Words } from '#say';
-import {
-  durationsOnly,
-  type Fault,
-  type FaultedRun,
-  ifHarmless,
-  majorityNeed,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { durationsOnly, majorityNeed, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
   despite: ['trust-yourself', 'declare-alone'],
@@ -16,36 +7,22 @@ export const tolerance: Tolerance = {
     scenario.flaws.includes('trust-yourself')
       ? []
       : [majorityNeed(scenario.processes, 'nodes', (count) => `a member needs the support of ${count}`)],
-  ofClock: durationsOnly,
-  ofFault: (fault, run) => ifHarmless(whyHarmless(fault, run)),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { majority: ({ scenario }) => majorityNeed(scenario.processes).count } },
+    when({ on: 'skew' }).tolerated(durationsOnly),
+    when({ timer: 'heartbeat' })
+      .and(({ later, process, at }) => later('vote', process)[0]?.at !== at)
+      .ifHarmless('An early heartbeat only shows sooner that the node is alive.'),
+    when({ on: 'duplicate' }).ifHarmless(
+      'Each node counts only once towards a majority, however often its message arrives.',
+    ),
+    // The ends of the link vote against each other, and no such vote is part of a majority.
+    when({ on: 'cut', hits: 'some', unless: 'any flaw' })
+      .and(({ later, from, to }) => {
+        const isEnd = (id: ProcessId) => id === from || id === to;
+        const counts = later('declare').some(({ detail }) => isEnd(detail.dead) && detail.voters.some(isEnd));
+        return !counts && later('vote').some(({ process, detail }) => isEnd(process) && isEnd(detail.dead));
+      })
+      .ifHarmless('One cut link brings only one vote against a node, and it takes {majority} to declare it dead.'),
+  ]),
 };
-
-function whyHarmless(fault: Fault, run: FaultedRun): Words | undefined {
-  const { scenario, trace, hit } = run;
-  if (fault.kind === 'trigger') {
-    const votes = stepsIn('vote', trace, { process: fault.process }).some(({ at }) => at === fault.at);
-    return fault.timer === 'heartbeat' && !votes
-      ? 'An early heartbeat only shows sooner that the node is alive.'
-      : undefined;
-  }
-  if (hit.length === 0) return undefined;
-  if (fault.kind === 'duplicate')
-    return 'Each node counts only once towards a majority, however often its message arrives.';
-  return scenario.flaws.length === 0 && fault.kind === 'cut'
-    ? ofCutLink([fault.from, fault.to], fault.at, run)
-    : undefined;
-}
-
-/** The ends of the link vote against each other, and no such vote is part of a majority. */
-function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: FaultedRun): Words | undefined {
-  const hasVote = stepsIn('vote', trace).some(
-    ({ at, process, detail }) => at > since && ends.includes(process) && ends.includes(detail.dead),
-  );
-  const counts = stepsIn('declare', trace).some(
-    ({ at, detail }) => at > since && ends.includes(detail.dead) && detail.voters.some((id) => ends.includes(id)),
-  );
-  const { count } = majorityNeed(scenario.processes);
-  return hasVote && !counts
-    ? say`One cut link brings only one vote against a node, and it takes ${count} to declare it dead.`
-    : undefined;
-}

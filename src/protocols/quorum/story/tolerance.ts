@@ -1,38 +1,12 @@
 /** A client needs its quorums. Stand-ins make the count uncertain. */
-
-import { own } from '../../../core/base/own.ts';
-import { statesIn, type Tolerance, type Trace, type World } from '../../../core/sim/define.ts';
+import { reasonTable, statesIn, type Tolerance, type Trace, type World } from '../../../core/sim/define.ts';
 import { type Client, client, writesBack } from '../algorithm/client.ts';
 import { tagOf } from '../algorithm/entry.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { replaces, replica } from '../algorithm/replica.ts';
-
-const HANDOFF = 'A stand-in keeps a write, and sends it again until the replica acknowledges it.';
-const ANTI_ENTROPY = 'Replicas compare their Merkle trees again and again, so no single exchange is needed.';
-/** By message type: why it may be lost. */
-const SPARE: Readonly<Record<string, string>> = {
-  Handoff: HANDOFF,
-  HandoffAck: HANDOFF,
-  Hashes: ANTI_ENTROPY,
-  Entries: ANTI_ENTROPY,
-  Repair: 'No read waits for a read repair, which only helps a replica to catch up.',
-};
 
 export const tolerance: Tolerance = {
   despite: ['no-write-back', 'overwrite-newer', 'forget-values'],
-  ofFault(fault, { trace, world, hit: [send] }) {
-    if (fault.kind === 'trigger' && fault.timer === 'compare')
-      return (
-        keepsNewer(world) &&
-        'An early comparison does no harm: a replica takes only values that are newer than its own.'
-      );
-    if (send === undefined) return undefined;
-    const type = trace.word(send);
-    if (fault.kind === 'drop') return own(SPARE, type);
-    if (fault.kind !== 'duplicate') return undefined;
-    if (type === 'Write')
-      return keepsNewer(world) && 'A replica stores a version only once, and the client counts each replica once.';
-    return ['Read', 'Value', 'Ack'].includes(type) && 'The client counts each replica only once toward its quorum.';
-  },
   needs: ({ trace, world }) => {
     const clients = statesIn(client, world);
     const [setup, ...others] = clients.map((state) => state.setup);
@@ -48,6 +22,27 @@ export const tolerance: Tolerance = {
       return by.length > 0 ? { among: replicas, count, by, noun: 'replicas', rule } : [];
     });
   },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'drop', types: ['Handoff', 'HandoffAck'], isRepeated: true }).tolerated(
+      'A stand-in keeps a write, and sends it again until the replica acknowledges it.',
+    ),
+    when({ on: 'drop', types: ['Hashes', 'Entries'], isRepeated: true }).tolerated(
+      'Replicas compare their Merkle trees again and again, so no single exchange is needed.',
+    ),
+    when({ on: 'drop', types: ['Repair'] }).tolerated(
+      'No read waits for a read repair, which only helps a replica to catch up.',
+    ),
+    when({ on: 'duplicate', types: ['Read', 'Value', 'Ack'] }).tolerated(
+      'The client counts each replica only once toward its quorum.',
+    ),
+    { provided: ({ world }) => keepsNewer(world) },
+    when({ on: 'duplicate', types: ['Write'] }).tolerated(
+      'A replica stores a version only once, and the client counts each replica once.',
+    ),
+    when({ timer: 'compare' }).tolerated(
+      'An early comparison does no harm: a replica takes only values that are newer than its own.',
+    ),
+  ]),
 };
 
 /** Of those that the client's operations use; 0 if it has none. */

@@ -48,7 +48,12 @@ export const keepsKnownEntries = 'Each entry has a fixed index in the log, so a 
 export const countsFollowerOnce = 'The leader notes how far each follower’s log matches, so no reply counts twice.';
 export const appliesRequestOnce =
   'The servers remember each client’s last request, so a repeated write takes effect only once.';
-export const earlyHeartbeat = 'A leader may send heartbeats at any time. They restart the followers’ election timers.';
+export const earlyHeartbeat =
+  'A leader may send heartbeats at any time, and they restart the followers’ election timers.';
+export const returnsAndDeposes = (process: string, term: number, leader: string) =>
+  say`${process} returns with the higher term ${term} and deposes the leader ${leader}, so the servers hold a new election.`;
+export const deposesUnheard = (process: string, term: number, leader: string) =>
+  say`${process} cannot hear the leader ${leader} and deposes it with the higher term ${term}, so the servers hold a new election.`;
 export const onlyLeaderWrites = (leader: string, client: string) =>
   say`Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;
 

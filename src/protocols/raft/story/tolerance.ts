@@ -3,23 +3,27 @@ import type { Words } from '#say';
 import { timeText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
-  type EventId,
   eventsOfKind,
-  type Fault,
-  harmful,
-  ifHarmless,
+  type Incident,
+  isServer,
   majorityNeed,
-  type RunSoFar,
-  silences,
+  type ProcessId,
+  reasonTable,
+  type Scenario,
   successions,
   type Tolerance,
   type Trace,
   timersOnly,
 } from '../../../core/sim/define.ts';
 import { extensionsIn } from '../algorithm/admin.ts';
-import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import * as reasons from './reason-strings.ts';
 import { slowsDown } from './slow-server.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
+
+const electionsIn = (trace: Trace) => stepsIn('role', trace).filter(({ detail }) => detail.role === 'leader');
+const changesVoters = (scenario: Scenario): boolean => extensionsIn(scenario).includes('membership');
 
 export const tolerance: Tolerance = {
   despite: [
@@ -34,158 +38,125 @@ export const tolerance: Tolerance = {
     'switch-at-once',
     'change-before-commit',
   ],
-  needs: ({ scenario }) => (extensionsIn(scenario).includes('membership') ? [] : [majorityNeed(scenario.processes)]),
+  needs: ({ scenario }) => (changesVoters(scenario) ? [] : [majorityNeed(scenario.processes)]),
   recoveries: ({ trace }) => successions(electionsIn(trace)),
-  ofClock(fault, { scenario: { options, processOptions } }) {
-    const hasLease = [options, ...Object.values(processOptions)].some(({ reads }) => reads === 'lease');
-    return hasLease ? durationsOnly(fault) : timersOnly(fault);
-  },
-  ofFault: (fault, run) =>
-    harmful(tellCutFromLeader(fault, run, run.hit)) ||
-    tellUnanswered(fault, run, run.hit) ||
-    ifHarmless(whyHarmless(fault, run, run.hit)),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'skew' }).tolerated(durationsOnly),
+    when({ on: 'drift' })
+      .and(({ scenario }) =>
+        [scenario.options, ...Object.values(scenario.processOptions)].every(({ reads }) => reads !== 'lease'),
+      )
+      .tolerated(timersOnly),
+    when({ on: 'cut' }).harmful(tellCutFromLeader),
+    when({ on: ['isolate', 'cut', 'partition'], hits: 'some' }).tolerated(tellDeposed),
+    when({ on: 'silence', process: isServer }).tolerated(tellUnanswered),
+    when({ timer: 'heartbeat' }).ifHarmless(reasons.earlyHeartbeat),
+    when({ on: ['slow', 'degrade'] }).ifHarmless(tellSlowServer),
+    // The lab counts the servers that remain, unless the voters change or a link is cut one way.
+    when({ on: ['silence', 'cut'], hits: 'some' })
+      .and(({ fault, scenario }) => changesVoters(scenario) || (fault.kind === 'cut' && !fault.bothWays))
+      .ifHarmless((run) => {
+        const isAmongServers = (run.process ? [run.process] : [run.from, run.to]).every((id) =>
+          isServer(id, run.scenario),
+        );
+        const leader = isAmongServers && steadyLeader(run);
+        return leader && reasons.majorityGoesOn(leader);
+      }),
+    { provided: ({ hit }) => hit().length === 1 },
+    when({ on: ['drop', 'delay'], types: ['AppendEntries'] }).ifHarmless(tellSpareHeartbeat),
+    when({ on: ['drop', 'delay'], types: ['RequestVote', 'RequestVoteReply'] }).ifHarmless(tellSpareVote),
+    when({ on: 'duplicate', types: ['RequestVote'], unless: ['forget-vote'] }).ifHarmless(reasons.oneVotePerTerm),
+    when({ on: 'duplicate' }).ifHarmless(
+      ({ payload }) => payload('RequestVoteReply')?.granted && reasons.countsVoterOnce,
+    ),
+    when({ on: 'duplicate', unless: ['no-consistency-check'] }).ifHarmless(
+      ({ payload }) => payload('AppendEntries')?.entries[0] && reasons.keepsKnownEntries,
+    ),
+    when({ on: 'duplicate' }).ifHarmless(
+      ({ payload }) => payload('AppendEntriesReply')?.success && reasons.countsFollowerOnce,
+    ),
+    when({ on: 'duplicate' }).ifHarmless(
+      ({ payload }) => ['write', 'append'].includes(payload('Request')?.op ?? '') && reasons.appliesRequestOnce,
+    ),
+  ]),
 };
 
-function electionsIn(trace: Trace) {
-  return stepsIn('role', trace).filter(({ detail }) => detail.role === 'leader');
+/** The cut keeps a client's write from the leader, which stays in office. */
+function tellCutFromLeader({ hit, received, trace, at, until }: Run): Words | false {
+  const { from: client = '', to: leader = '' } = hit('Request').find(({ payload }) => payload.op === 'write') ?? {};
+  const replies = received('Reply').filter((one) => one.to === client && at < one.at && one.at < until);
+  const isSentBack = replies.some(({ payload }) => !payload.done && payload.leader === leader);
+  const role = stepsIn('role', trace, { process: leader }).findLast((one) => one.at < until)?.detail.role;
+  return isSentBack && role === 'leader' && reasons.onlyLeaderWrites(leader, client);
 }
 
-/** A cut keeps a client's write from the leader, which stays in office. */
-function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly EventId[]): Words | undefined {
-  if (fault.kind !== 'cut') return undefined;
-  const send = hit.find((id) => payloadAt('Request', trace, id)?.op === 'write');
-  if (send === undefined) return undefined;
-  const client = trace.lanes[trace.from(send)] ?? '';
-  const leader = trace.lanes[trace.to(send)] ?? '';
-  const redirect = lastReceived('Reply', trace, ({ to, at, payload }) => {
-    return (
-      to === client && !payload.done && payload.leader === leader && at > fault.at && at < (fault.until ?? Infinity)
-    );
-  });
-  const last = stepsIn('role', trace, { process: leader }).findLast(({ at }) => at < (fault.until ?? Infinity));
-  return redirect && last?.detail.role === 'leader' ? reasons.onlyLeaderWrites(leader, client) : undefined;
+/** A server that misses the leader's heartbeats raises its term, and that term ends the leader's office. */
+function tellDeposed({ hit, trace, at, until }: Run): Words | undefined {
+  const roles = stepsIn('role', trace);
+  const { process: leader = '', id: elected = 0 } = electionsIn(trace).findLast((one) => one.at < at) ?? {};
+  const end = roles.find(({ id, process }) => id > elected && process === leader);
+  const news = end === undefined ? -1 : trace.cause(end.id);
+  if (end === undefined || news < 0 || trace.kind(news) !== 'receive') return undefined;
+  const bid = roles.find(
+    ({ id, detail }) => id < end.id && detail.role === 'candidate' && detail.term === end.detail.term,
+  );
+  if (bid === undefined || bid.at < at) return undefined;
+  const isMissed = hit('AppendEntries').some(
+    ({ id, from, to }) => id < bid.id && from === leader && to === bid.process,
+  );
+  const isWon = electionsIn(trace).some(({ id }) => elected < id && id < end.id);
+  if (!isMissed || isWon || !electionsIn(trace).some(({ id }) => id > end.id)) return undefined;
+  return (end.at < until ? reasons.deposesUnheard : reasons.returnsAndDeposes)(bid.process, end.detail.term, leader);
 }
 
-/** The fault silences a server that never leads, and a client that has asked it goes on to another. */
-function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): Words | undefined {
-  if (!silences(fault)) return undefined;
-  const { process, at, until = Infinity } = fault;
-  if (
-    !scenario.processes.includes(process) ||
-    electionsIn(trace).some((one) => one.process === process && one.at < until)
-  )
-    return undefined;
-  const lane = trace.lanes.indexOf(process);
-  const requests = eventsOfKind(trace, 'send').filter((id) => trace.word(id) === 'Request');
-  const isHit = (id: EventId) =>
-    fault.kind === 'pause' ? at <= trace.at(id) && trace.at(id) < until : hit.includes(id);
-  const asked = requests.find((id) => trace.to(id) === lane && isHit(id));
-  if (asked === undefined) return undefined;
-  const next = requests.find((id) => id > asked && trace.from(id) === trace.from(asked));
-  if (next === undefined || trace.to(next) === lane || trace.kind(trace.cause(next)) !== 'timer') return undefined;
+/** The silent server never leads, and a client that has asked it goes on to another. */
+function tellUnanswered({ fault, process, at, until, trace, sent, hit, meanwhile }: Run): Words | false {
+  if (electionsIn(trace).some((one) => one.process === process && one.at < until)) return false;
+  const unread = fault.kind === 'pause' ? sent('Request').filter((one) => at <= one.at && one.at < until) : [];
+  const asked = [...unread, ...hit('Request')].find(({ to }) => to === process);
+  const next = asked && sent('Request').find(({ id, from }) => id > asked.id && from === asked.from);
+  if (next === undefined || next.to === process || trace.kind(trace.cause(next.id)) !== 'timer') return false;
   // Without a working leader, no other server would have answered either.
-  const goesOn = stepsIn('commit', trace).some((one) => one.id > next && one.at < until);
-  return goesOn ? reasons.asksAnother(trace.lanes[trace.from(asked)] ?? '', process) : undefined;
+  return meanwhile('commit').some(({ id }) => id > next.id) && reasons.asksAnother(next.from, process);
 }
 
-function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): Words | undefined {
-  const single = second === undefined ? send : undefined;
-  switch (fault.kind) {
-    case 'duplicate':
-      return single === undefined ? undefined : ofCopy(run, single);
-    case 'drop':
-    case 'delay':
-      return single === undefined
-        ? undefined
-        : ofMissing(run.trace, single, fault.kind === 'delay' ? fault.by : Infinity);
-    case 'trigger':
-      return fault.timer === 'heartbeat' ? reasons.earlyHeartbeat : undefined;
-    case 'slow':
-    case 'degrade': {
-      const leader = steadyLeader(fault, run.trace);
-      const slow = run.scenario.processes.find((id) => slowsDown(fault, id));
-      // With two servers, or beside another fault, every majority may need the slow one.
-      const isSpare = run.scenario.processes.length > 2 && run.scenario.faults.length === 1;
-      return isSpare && leader && slow && !slowsDown(fault, leader) ? reasons.skipsSlowServer(slow) : undefined;
-    }
-    case 'crash':
-    case 'pause':
-    case 'isolate':
-    case 'cut': {
-      // The lab counts the servers that remain, unless the voters change or a link is cut one way.
-      const isCounted = !extensionsIn(run.scenario).includes('membership') && (fault.kind !== 'cut' || fault.bothWays);
-      const ends = fault.kind === 'cut' ? [fault.from, fault.to] : [fault.process];
-      const isAmongServers = send !== undefined && ends.every((id) => run.scenario.processes.includes(id));
-      const leader = !isCounted && isAmongServers && steadyLeader(fault, run.trace);
-      return leader ? reasons.majorityGoesOn(leader) : undefined;
-    }
-    default:
-      return undefined;
-  }
+function tellSlowServer(run: Run): Words | false {
+  const { fault, scenario } = run;
+  const [leader, slow] = [steadyLeader(run), scenario.processes.find((id) => slowsDown(fault, id))];
+  // With two servers, or beside another fault, every majority may need the slow one.
+  if (!leader || !slow || scenario.processes.length < 3 || scenario.faults.length > 1) return false;
+  return !slowsDown(fault, leader) && reasons.skipsSlowServer(slow);
 }
 
 /** The server that keeps its office while the fault lasts, and commits in that time. */
-function steadyLeader(
-  { at, until = Infinity }: { at: number; until?: number | undefined },
-  trace: Trace,
-): string | undefined {
+function steadyLeader({ at, until, trace, meanwhile, later }: Run): ProcessId | undefined {
   const elected = electionsIn(trace).findLast((one) => one.at < until);
   if (elected === undefined || (elected.at > at && electionsIn(trace)[0]?.id !== elected.id)) return undefined;
   const { process, id } = elected;
-  const isDeposed = stepsIn('role', trace, { process }).some((one) => one.id > id && one.at < until);
-  const stops = eventsOfKind(trace, 'crash').some(
-    (one) => one > id && trace.at(one) < until && trace.lanes[trace.lane(one)] === process,
+  const ends = [...trace.steps('role'), ...eventsOfKind(trace, 'crash')].filter(
+    (one) => one > id && trace.at(one) < until,
   );
-  const appends = stepsIn('append', trace, { process }).filter((one) => one.id > id && one.at > at && one.at < until);
-  const commits = stepsIn('commit', trace, { process });
+  const appends = meanwhile('append', process).filter((one) => one.id > id);
   const keepsUp =
-    commits.some((one) => one.id > (appends[0]?.id ?? Infinity) && one.at < until) &&
-    commits.some((one) => one.id > (appends.at(-1)?.id ?? Infinity));
-  return keepsUp && !isDeposed && !stops ? process : undefined;
+    meanwhile('commit', process).some((one) => one.id > (appends[0]?.id ?? Infinity)) &&
+    later('commit', process).some((one) => one.id > (appends.at(-1)?.id ?? Infinity));
+  return keepsUp && ends.every((one) => trace.lane(one) !== trace.lane(id)) ? process : undefined;
 }
 
-function ofCopy({ scenario: { flaws }, trace }: RunSoFar, send: EventId): string | undefined {
-  if (payloadAt('RequestVote', trace, send)) return flaws.includes('forget-vote') ? undefined : reasons.oneVotePerTerm;
-  if (payloadAt('RequestVoteReply', trace, send)?.granted) return reasons.countsVoterOnce;
-  if (payloadAt('AppendEntries', trace, send)?.entries.length)
-    return flaws.includes('no-consistency-check') ? undefined : reasons.keepsKnownEntries;
-  if (payloadAt('AppendEntriesReply', trace, send)?.success) return reasons.countsFollowerOnce;
-  const op = payloadAt('Request', trace, send)?.op;
-  return op === 'write' || op === 'append' ? reasons.appliesRequestOnce : undefined;
+function tellSpareHeartbeat({ payload, trace, received, send, from, to }: Run): Words | false {
+  const roles = stepsIn('role', trace, { process: to });
+  const follows = (roles.findLast(({ id }) => id < send)?.detail.role ?? 'follower') === 'follower';
+  const next = received('AppendEntries').find((one) => one.from === from && one.to === to && one.send >= send);
+  if (!follows || payload('AppendEntries')?.entries.length !== 0 || next === undefined) return false;
+  return !roles.some(({ id }) => send < id && id < next.id) && reasons.heartbeatIsSpare(to, timeText(next.at));
 }
 
-/** The message is missing for `length`. */
-function ofMissing(trace: Trace, send: EventId, length: number): Words | undefined {
-  const from = trace.lanes[trace.from(send)] ?? '';
-  const to = trace.lanes[trace.to(send)] ?? '';
-  const sentAt = trace.at(send);
-  if (payloadAt('AppendEntries', trace, send)?.entries.length === 0) {
-    const roles = stepsIn('role', trace, { process: to });
-    if ((roles.findLast(({ id }) => id < send)?.detail.role ?? 'follower') !== 'follower') return undefined;
-    const role = roles.find(({ id }) => id > send)?.id ?? trace.length;
-    for (let id = trace.next('receive', send, role); id < role; id = trace.next('receive', id + 1, role))
-      if (
-        trace.word(id) === 'AppendEntries' &&
-        trace.from(id) === trace.from(send) &&
-        trace.to(id) === trace.to(send) &&
-        trace.cause(id) >= send
-      )
-        return reasons.heartbeatIsSpare(to, timeText(trace.at(id)));
-    return undefined;
-  }
-  const request = payloadAt('RequestVote', trace, send);
-  const reply = payloadAt('RequestVoteReply', trace, send);
+function tellSpareVote({ payload, trace, received, from, to }: Run): Words | false {
+  const [request, reply] = [payload('RequestVote'), payload('RequestVoteReply')];
   const term = request?.term ?? (reply?.granted ? reply.term : undefined);
-  const candidate = request ? from : to;
-  const voter = request ? to : from;
-  const win = electionsIn(trace).find(
-    ({ process, detail, at }) => process === candidate && detail.term === term && at < sentAt + length,
-  );
-  if (win === undefined) return undefined;
-  const vote = lastReceived(
-    'RequestVoteReply',
-    trace.prefix(win.id),
-    (one) => one.from === voter && one.to === candidate,
-  );
-  return vote?.payload.granted && vote.payload.term === term ? undefined : reasons.winsWithoutVote(candidate, voter);
+  const [candidate, voter] = request ? [from, to] : [to, from];
+  const win = electionsIn(trace).find(({ process, detail }) => process === candidate && detail.term === term);
+  const votes = received('RequestVoteReply').filter((one) => one.from === voter && one.to === candidate);
+  const vote = votes.find(({ payload }) => payload.granted && payload.term === term);
+  return win !== undefined && win.id < (vote?.id ?? Infinity) && reasons.winsWithoutVote(candidate, voter);
 }

@@ -1,89 +1,69 @@
-/** Why one message or one sender makes little difference. */
-import { say } from '#say';
 import {
   durationsOnly,
-  type Fault,
-  type FaultedRun,
   type FoundStep,
-  harmful,
-  ifHarmless,
+  type Incident,
+  type ProcessId,
+  reasonTable,
   type Tolerance,
-  type Why,
 } from '../../../core/sim/define.ts';
-import { messageAt, stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
+type RequestStep = FoundStep<{ readonly request: number }>;
+
+const senderOf = ({ type, from, to }: Pick<Run, 'type' | 'from' | 'to'>): ProcessId => (type === 'Request' ? from : to);
+const requestOf = ({ hit }: Run): number | undefined => hit()[0]?.payload.request;
+const stepOf = (name: 'done' | 'retry', run: Run) =>
+  run.later(name, senderOf(run)).find(({ detail }) => detail.request === requestOf(run));
+const isAnyRetried = ({ later }: Run, keys: readonly string[]): boolean =>
+  later('done').some((one) => one.detail.attempt > 1 && keys.includes(keyOf(one)));
 
 export const tolerance: Tolerance = {
   despite: ['no-back-off', 'no-limit', 'overwrite'],
-  ofClock: durationsOnly,
-  ofFault,
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { sender: senderOf, request: requestOf, attempt: (run) => stepOf('done', run)?.detail.attempt } },
+    when({ on: 'skew' }).tolerated(durationsOnly),
+    when({ on: ['crash', 'wipe'], process: (id) => !isPort(id) })
+      .and(
+        ({ earlier, process }) =>
+          earlier('begin', process).length > earlier('done', process).length + earlier('give-up', process).length,
+      )
+      .tolerated('{process} forgets its open requests and does not retry them, so the server gets no extra load.'),
+    { provided: ({ fault, process }) => (fault.kind !== 'crash' && fault.kind !== 'wipe') || isPort(process) },
+    when({ on: ['crash', 'cut', 'isolate', 'partition'] })
+      .and((run) => {
+        const [lost, tries] = [
+          lostTries(run),
+          new Map(run.steps('retry').map((one) => [keyOf(one), one.detail.attempt])),
+        ];
+        return run.later('give-up').some((one) => (lost.get(keyOf(one))?.length ?? 0) >= (tries.get(keyOf(one)) ?? 1));
+      })
+      .harmful('Some requests use up all their tries during this outage, so their senders give up.'),
+    when({ on: ['cut', 'isolate', 'partition'] })
+      .and((run) => isAnyRetried(run, [...lostTries(run).keys()]))
+      .tolerated('A request without a reply is retried, and gets through once the link works again.'),
+    when({ on: ['crash', 'wipe'] })
+      .and((run) => {
+        const queued = run.earlier('enqueue').map(({ detail }) => `${detail.from} ${detail.request}`);
+        return isAnyRetried(run, [...queued, ...lostTries(run).keys()]);
+      })
+      .tolerated('The server forgets its queue, but the senders retry each request that gets no reply.'),
+    when({ on: 'duplicate', hits: 'one', types: ['Request'] }).tolerated(
+      'The copy costs the server at most one place in its queue, and {from} uses at most one reply.',
+    ),
+    when({ on: 'duplicate', hits: 'one' }).tolerated(
+      '{to} uses at most one reply to a request, and ignores any other.',
+    ),
+    when({ on: ['drop', 'delay'], hits: 'one' })
+      .and((run) => stepOf('done', run)?.detail.attempt === run.hit()[0]?.payload.attempt)
+      .tolerated('{sender} still gets the reply to request {request} before its timeout.'),
+    when({ on: ['drop', 'delay'], hits: 'one' })
+      .and((run) => stepOf('retry', run))
+      .tolerated('{sender} retries request {request} after its timeout, and try {attempt} is answered in time.'),
+  ]),
 };
 
-function ofFault(fault: Fault, run: FaultedRun): Why {
-  if ('message' in fault) return ofMessage(fault, run);
-  const isCut = fault.kind === 'cut' || fault.kind === 'isolate' || fault.kind === 'partition';
-  if (!isCut && fault.kind !== 'crash' && fault.kind !== 'wipe') return undefined;
-  if (!isCut && !isPort(fault.process))
-    return (
-      hasOpenRequest(fault.process, fault.at, run) &&
-      say`${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`
-    );
-  const { trace } = run;
-  const lost = lostTries(run);
-  const keyOf = ({ process, detail }: FoundStep<{ readonly request: number }>) => `${process} ${detail.request}`;
-  const tries = new Map(stepsIn('retry', trace).map((one) => [keyOf(one), one.detail.attempt]));
-  if (stepsIn('give-up', trace).some((one) => (lost.get(keyOf(one)) ?? 0) >= (tries.get(keyOf(one)) ?? 1)))
-    return harmful('Some requests use up all their tries during this outage, so their senders give up.');
-  const retried = stepsIn('done', trace).filter(({ at, detail }) => at > fault.at && detail.attempt > 1);
-  if (isCut)
-    return (
-      retried.some((one) => lost.has(keyOf(one))) &&
-      'A request without a reply is retried, and gets through once the link works again.'
-    );
-  const queued = stepsIn('enqueue', trace).filter(({ at }) => at < fault.at);
-  const earlier = new Set(queued.map(({ detail }) => `${detail.from} ${detail.request}`));
-  return (
-    retried.some((one) => lost.has(keyOf(one)) || earlier.has(keyOf(one))) &&
-    'The server forgets its queue, but the senders retry each request that gets no reply.'
-  );
-}
-
-function hasOpenRequest(process: string, at: number, { trace }: FaultedRun): boolean {
-  const count = (name: 'begin' | 'done' | 'give-up') =>
-    stepsIn(name, trace, { process }).filter((step) => step.at < at).length;
-  return count('begin') > count('done') + count('give-up');
-}
-
-/** By `sender request`: how many of its tries or replies the fault destroys. */
-function lostTries({ trace, hit }: FaultedRun): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const send of hit) {
-    const message = messageAt(trace, send);
-    const sender = trace.lanes[message?.type === 'Request' ? trace.from(send) : trace.to(send)];
-    const key = `${sender} ${message?.payload.request}`;
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
-  return counts;
-}
-
-function ofMessage({ kind }: Fault, { trace, hit }: FaultedRun): Why {
-  const [send, second] = hit;
-  const message = send !== undefined && second === undefined && messageAt(trace, send);
-  if (send === undefined || !message) return undefined;
-  const { request, attempt } = message.payload;
-  const process = trace.lanes[message.type === 'Request' ? trace.from(send) : trace.to(send)] ?? '';
-  if (kind === 'duplicate')
-    return message.type === 'Request'
-      ? say`The copy costs the server at most one place in its queue, and ${process} uses at most one reply.`
-      : say`${process} uses at most one reply to a request, and ignores any other.`;
-  const ofRequest = (name: 'done' | 'retry') =>
-    stepsIn(name, trace, { process }).find(({ id, detail }) => id > send && detail.request === request)?.detail;
-  const answered = ofRequest('done')?.attempt;
-  if (answered === attempt) return say`${process} still gets the reply to request ${request} before its timeout.`;
-  if (ofRequest('retry') === undefined) return undefined;
-  if (answered !== undefined)
-    return say`${process} retries request ${request} after its timeout, and try ${answered} is answered in time.`;
-  return ifHarmless(
-    say`${process} retries request ${request} after its timeout, and one more try hardly changes the load.`,
-  );
-}
+const keyOf = ({ process, detail }: RequestStep): string => `${process} ${detail.request}`;
+/** By `keyOf` a request: its tries and replies that the fault destroys. */
+const lostTries = ({ hit }: Run) => Map.groupBy(hit(), (one) => `${senderOf(one)} ${one.payload.request}`);

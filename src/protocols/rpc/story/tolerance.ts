@@ -1,57 +1,54 @@
 /** Why a payment is booked once despite a fault. */
+import type { Words } from '#say';
 import {
-  type EventId,
-  type Fault,
-  type FaultedRun,
-  harmful,
+  type Incident,
+  isServer,
+  type ProcessId,
+  reasonTable,
+  type Scenario,
   type Tolerance,
-  type Trace,
-  type TrueTime,
-  type Why,
 } from '../../../core/sim/define.ts';
+import { hasWipe } from '../../common/has-wipe.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
-import { messageAt, stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { bookingJobs, extraEntries } from './work.ts';
 
+type Run = Incident<typeof messages, typeof steps>;
+
+const isBroker = (id: ProcessId, { processes }: Scenario): boolean => id === brokerOf(processes);
+
 export const tolerance: Tolerance = {
   despite: ['no-key', 'key-in-memory', 'answer-first', 'broker-in-memory', 'no-retry'],
-  ofFault,
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { provided: (run) => !hasWipe(run.scenario.faults) && extraEntries(run) === 0 },
+    {
+      provided: (run) =>
+        bookingJobs(run).filter(({ status }) => status === 'done').length >= run.trace.operations.length,
+    },
+    when({ on: 'crash', process: isBroker })
+      .and(isRetried)
+      .harmful(({ process }) => strings.waitsForBroker(process)),
+    when({ on: 'crash', process: isServer, unless: ['broker-in-memory'] })
+      .and(({ earlier }) => earlier('keep').length > earlier('taken').length)
+      .tolerated(tellKept),
+    when({ on: 'loss', types: ['Deliver', 'Ack'], unless: ['broker-in-memory'] }).tolerated(tellKept),
+    when({ on: 'duplicate', types: ['Publish'], unless: ['no-key'] }).tolerated(({ to }) => strings.storesOnce(to)),
+    when({ on: ['crash', 'cut', 'isolate', 'partition'], unless: ['no-key', 'key-in-memory'] })
+      .and(isRetried)
+      .tolerated(strings.retriesSafely),
+  ]),
 };
 
-function ofFault(fault: Fault, run: FaultedRun): Why {
-  const { scenario, trace, hit } = run;
-  const [first] = hit;
-  if (fault.kind === 'delay' || scenario.faults.some(({ kind }) => kind === 'wipe')) return undefined;
-  const booked = bookingJobs(run).filter(({ status }) => status === 'done');
-  if (booked.length < trace.operations.length || extraEntries(run) > 0) return undefined;
-  const broker = brokerOf(scenario.processes);
-  const { flaws, processes } = scenario;
-  const keeps = broker && !flaws.includes('broker-in-memory') && strings.keepsForServer(broker, serverOf(processes));
-  if (fault.kind === 'crash' && fault.process === broker && hit.some((id) => isRetried(trace, id)))
-    return harmful(strings.waitsForBroker(broker));
-  if (broker && fault.kind === 'crash' && processes.includes(fault.process) && wasHeldAt(trace, fault.at)) return keeps;
-  if (first === undefined) return undefined;
-  if (fault.kind === 'duplicate')
-    return broker && !flaws.includes('no-key') && trace.word(first) === 'Publish' && strings.storesOnce(broker);
-  if (broker && hit.every((id) => ['Deliver', 'Ack'].includes(trace.word(id)))) return keeps;
-  if (fault.kind === 'drop' || flaws.includes('no-key') || flaws.includes('key-in-memory')) return undefined;
-  return hit.some((id) => isRetried(trace, id)) && strings.retriesSafely;
+function tellKept({ scenario: { processes } }: Run): Words | undefined {
+  const broker = brokerOf(processes);
+  return broker && strings.keepsForServer(broker, serverOf(processes));
 }
 
-/** Whether a client later repeats the payment that this message from or to it is about. */
-function isRetried(trace: Trace, send: EventId): boolean {
-  const payload = messageAt(trace, send)?.payload;
-  const ends = [trace.lanes[trace.from(send)], trace.lanes[trace.to(send)]];
-  if (payload === undefined || !('request' in payload)) return false;
-  return stepsIn('retry', trace).some(
-    ({ id, process, detail }) => id > send && ends.includes(process) && detail.request === payload.request,
-  );
-}
-
-function wasHeldAt(trace: Trace, time: TrueTime): boolean {
-  const [kept = 0, taken = 0] = (['keep', 'taken'] as const).map(
-    (name) => stepsIn(name, trace).filter(({ at }) => at < time).length,
-  );
-  return kept > taken;
+/** Whether a client later repeats a payment of which the fault hits a message from or to it. */
+function isRetried({ hit, later }: Run): boolean {
+  return hit().some(({ id, from, to, payload }) => {
+    const retries = [...later('retry', from), ...later('retry', to)].filter((one) => one.id > id);
+    return 'request' in payload && retries.some(({ detail }) => detail.request === payload.request);
+  });
 }

@@ -1,27 +1,17 @@
 /** Each account’s group needs its own majority, and the commit wait covers a clock error up to ε. */
 import { say } from '#say';
-import { own } from '../../../core/base/own.ts';
 import { roundedLength } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type Fault,
-  type FaultedRun,
-  harmful,
-  ifHarmless,
-  majorityNeed,
-  type ProcessId,
-  type RunSoFar,
-  type Tolerance,
-  type Why,
-} from '../../../core/sim/define.ts';
+import { type Incident, isServer, majorityNeed, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { accountOf, GROUPS } from '../algorithm/accounts.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import { epsilonOf } from '../algorithm/options.ts';
 import { readingsIn } from './risk.ts';
 
+type Run = Incident<typeof messages, typeof steps>;
+
 /** Why a message that is late or lost holds a transfer up, by its type. */
-const WAITS: Readonly<Record<string, string>> = {
+const WAITS = {
   Lock: 'A transfer must lock and read both accounts before it can commit.',
   Locked: 'A transfer must lock and read both accounts before it can commit.',
   Commit: 'A transfer commits only when both groups have their new balance.',
@@ -30,71 +20,57 @@ const WAITS: Readonly<Record<string, string>> = {
   Balance: 'An audit needs the balances of both accounts, so it waits for the slower one.',
 };
 
+const isFollower = ({ process, scenario, steps }: Run): boolean =>
+  isServer(process, scenario) && GROUPS[accountOf(process)][0] !== process && steps('take-over', process).length === 0;
+const readingsOf = (run: Run, since = run.at) =>
+  readingsIn(run).filter(({ process, at }) => process === run.process && at >= since);
+
 export const tolerance: Tolerance = {
   despite: ['read-newest', 'no-commit-wait', 'unreplicated-decision'],
   needs: () => Object.entries(GROUPS).map(([account, group]) => majorityNeed(group, `servers of ${account}’s group`)),
-  ofClock: ({ process, at }, run) => ofClock(process, at, run),
-  ofFault(fault, run) {
-    if (fault.kind === 'trigger' && fault.timer === 'heartbeat')
-      return 'An early heartbeat only repeats what the followers would soon hear from their leader anyway.';
-    return fault.kind === 'wipe' ? ofWipe(fault.process, fault.at, run) : ofMessage(fault, run);
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    { names: { epsilon: ({ scenario }) => roundedLength(epsilonOf(scenario)) } },
+    when({ timer: 'heartbeat' }).tolerated(
+      'An early heartbeat only repeats what the followers would soon hear from their leader anyway.',
+    ),
+    when({ on: 'wipe' })
+      .and(
+        (run) =>
+          isFollower(run) &&
+          GROUPS[accountOf(run.process)].every((id) => id === run.process || wipedAt(run, id) < 0) &&
+          run.received('AppendEntries').some(({ to, at }) => to === run.process && at > run.at),
+      )
+      .ifHarmless('{process} is only a follower, and its group’s leader still has the whole log.'),
+    when({ on: 'delay', hits: 'one' })
+      .and(({ trace }) => trace.operations.every(({ status }) => status === 'ok'))
+      .tolerated(WAITS),
+    when({ on: ['drop', 'delay'], hits: 'one' }).harmful(WAITS),
+    when({ on: ['drop', 'delay'], hits: 'one', types: ['AppendEntries', 'AppendEntriesReply'] }).ifHarmless(
+      ({ type, from, to, send, received }) => {
+        const [leader, follower] = type === 'AppendEntries' ? [from, to] : [to, from];
+        const other = received('AppendEntriesReply').find(
+          (one) => one.id > send && one.to === leader && one.from !== follower,
+        );
+        return other && say`${leader} needs only one of its two followers for a majority, and ${other.from} answers.`;
+      },
+    ),
+    when({ on: 'clock' }).and(isFollower).tolerated('{process} is only a follower, and followers give no timestamps.'),
+    when({ on: 'clock', unless: ['no-commit-wait'] })
+      .and((run) => readingsOf(run).length > 0)
+      .and((run) => readingsOf(run).every(({ error }) => Math.abs(error) <= epsilonOf(run.scenario)))
+      .tolerated(
+        'At each later timestamp, the clock of {process} is off by at most ε = {epsilon}, and timestamps allow for that.',
+      ),
+    { provided: (run) => readingsOf(run).length === 0 },
+    when({ on: 'clock', unless: ['no-commit-wait'] })
+      .and((run) => readingsOf(run, 0).some(({ isAudit }) => isAudit))
+      .tolerated('An audit gets its timestamp when it begins, and {process} begins none after this fault.'),
+    { provided: ({ later, process }) => later('decide', process).length === 0 },
+    when({ on: 'clock', does: 'prepare', unless: ['no-commit-wait'] }).tolerated(
+      'The clock of {process} only sets a lower bound for the commit timestamp, and the coordinator waits until that is past.',
+    ),
+    when({ on: 'clock', process: isServer, unless: ['no-commit-wait'] }).tolerated(
+      '{process} gives no transfer a timestamp after this fault.',
+    ),
+  ]),
 };
-
-function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean {
-  return (
-    scenario.processes.includes(process) &&
-    GROUPS[accountOf(process)][0] !== process &&
-    stepsIn('take-over', trace, { process }).length === 0
-  );
-}
-
-function ofClock(process: ProcessId, at: number, run: RunSoFar): Why {
-  if (isFollower(process, run)) return say`${process} is only a follower, and followers give no timestamps.`;
-  if (run.scenario.flaws.includes('no-commit-wait')) return undefined;
-  const all = readingsIn(run).filter((one) => one.process === process);
-  const readings = all.filter((one) => one.at >= at);
-  if (readings.length === 0 && all.some(({ isAudit }) => isAudit))
-    return say`An audit gets its timestamp when it begins, and ${process} begins none after this fault.`;
-  if (readings.length === 0) {
-    const stamps = (name: 'prepare' | 'decide') => stepsIn(name, run.trace, { process }).some((step) => step.at >= at);
-    if (stamps('decide') || !run.scenario.processes.includes(process)) return undefined;
-    return stamps('prepare')
-      ? say`The clock of ${process} only sets a lower bound for the commit timestamp, and the coordinator waits until that is past.`
-      : say`${process} gives no transfer a timestamp after this fault.`;
-  }
-  const epsilon = epsilonOf(run.scenario);
-  if (readings.every(({ error }) => Math.abs(error) <= epsilon))
-    return say`At each later timestamp, the clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`;
-  return undefined;
-}
-
-function ofWipe(process: ProcessId, at: number, run: FaultedRun): Why {
-  if (!isFollower(process, run)) return undefined;
-  if (GROUPS[accountOf(process)].some((id) => id !== process && wipedAt(run, id) >= 0)) return undefined;
-  const { trace } = run;
-  const isRefilled = eventsOfKind(trace, 'receive').some(
-    (id) => trace.at(id) > at && trace.word(id) === 'AppendEntries' && trace.lanes[trace.to(id)] === process,
-  );
-  return isRefilled && ifHarmless(say`${process} is only a follower, and its group’s leader still has the whole log.`);
-}
-
-function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: FaultedRun): Why {
-  if ((kind !== 'drop' && kind !== 'delay') || send === undefined || second !== undefined) return undefined;
-  const type = trace.word(send);
-  if (!type.startsWith('AppendEntries')) {
-    const isDone = trace.operations.every(({ status }) => status === 'ok');
-    return isDone && kind === 'delay' ? own(WAITS, type) : harmful(own(WAITS, type));
-  }
-  const isReply = type === 'AppendEntriesReply';
-  const leader = isReply ? trace.to(send) : trace.from(send);
-  const follower = isReply ? trace.from(send) : trace.to(send);
-  const other = eventsOfKind(trace, 'receive').find(
-    (id) =>
-      id > send && trace.word(id) === 'AppendEntriesReply' && trace.to(id) === leader && trace.from(id) !== follower,
-  );
-  if (other === undefined) return undefined;
-  return ifHarmless(
-    say`${trace.lanes[leader]} needs only one of its two followers for a majority, and ${trace.lanes[trace.from(other)]} answers.`,
-  );
-}

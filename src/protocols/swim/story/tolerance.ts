@@ -1,11 +1,12 @@
 /** Indirect pings get around a broken link. */
 import { say, type Words } from '#say';
-import { eventsOfKind, type Fault, type FaultedRun, type Tolerance } from '../../../core/sim/define.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
+
+type Run = Incident<typeof messages, typeof steps>;
 
 export const tolerance: Tolerance = {
   despite: ['no-indirect-ping', 'ignore-incarnations'],
-  ofFault: (fault, run) => whyTolerated(fault, run),
   recoveries: ({ trace }) =>
     stepsIn('indirect-ack', trace).map(({ at, process, detail: { member } }) => ({
       at,
@@ -13,53 +14,34 @@ export const tolerance: Tolerance = {
       without: [member],
       text: say`${process} asks other nodes to ping ${member}, and gets the ack through one of them.`,
     })),
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: 'duplicate', unless: ['ignore-incarnations'] }).tolerated(
+      'A probe needs only one ack, and a node ignores news that it already has.',
+    ),
+    when({ on: ['crash', 'wipe'], restarts: true })
+      .and(({ steps, process }) => steps('suspect').every(({ detail }) => detail.member !== process))
+      .and(({ later, process, send }) => send < 0 || later('no-ack').every(({ detail }) => detail.member !== process))
+      .tolerated('{process} is back before a probe of it fails, so nobody suspects it.'),
+    when({ on: 'crash', namedBy: 'remove.member' })
+      .and(({ restart, until }) => restart === undefined && until === Infinity)
+      .tolerated(
+        'One failed probe of {process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.',
+      ),
+    when({ timer: 'pingTimeout' })
+      .and(({ later, process, at }) =>
+        later('no-ack', process).some((one) => one.at === at && one.detail.helpers.length > 0),
+      )
+      .tolerated('An early ping timeout only calls in the helpers: a node is suspected only when the period ends.'),
+    when({ on: ['drop', 'delay'], hits: 'one', unless: ['no-indirect-ping'] }).tolerated(tellOtherAck),
+  ]),
 };
 
-function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: FaultedRun): Words | undefined {
-  if (fault.kind === 'duplicate')
-    return flaws.includes('ignore-incarnations')
-      ? undefined
-      : 'A probe needs only one ack, and a node ignores news that it already has.';
-  const suspects = stepsIn('suspect', trace)
-    .filter(({ at }) => at >= fault.at)
-    .map(({ detail }) => detail.member);
-  if (fault.kind === 'wipe' || (fault.kind === 'crash' && fault.until !== undefined)) {
-    const isMissed = stepsIn('no-ack', trace).some(
-      ({ at, detail }) => at >= fault.at && detail.member === fault.process,
-    );
-    const isBack = world.processes.some(({ id, status }) => id === fault.process && status === 'up');
-    const isEverSuspected = stepsIn('suspect', trace).some(({ detail }) => detail.member === fault.process);
-    if (!isBack || isEverSuspected || (isMissed && hit.length > 0)) return undefined;
-    return say`${fault.process} is back before a probe of it fails, so nobody suspects it.`;
-  }
-  if (fault.kind === 'crash')
-    return suspects.includes(fault.process) &&
-      stepsIn('refute', trace, { process: fault.process }).every(({ at }) => at < fault.at) &&
-      stepsIn('remove', trace).some(({ at, detail }) => at > fault.at && detail.member === fault.process)
-      ? say`One failed probe of ${fault.process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.`
-      : undefined;
-  if (fault.kind === 'trigger')
-    return fault.timer === 'pingTimeout' &&
-      stepsIn('no-ack', trace, { process: fault.process }).some(
-        ({ at, detail }) => at === fault.at && detail.helpers.length > 0,
-      )
-      ? 'An early ping timeout only calls in the helpers: a node is suspected only when the period ends.'
-      : undefined;
-  const [send, other] = hit;
-  if (send === undefined || other !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
-  const probe = payloadAt('Ping', trace, send) ?? payloadAt('Ack', trace, send) ?? payloadAt('PingReq', trace, send);
-  if (probe === undefined || suspects.includes(probe.target) || flaws.includes('no-indirect-ping')) return undefined;
-  const periodEnd = stepsIn('probe', trace, { process: probe.prober }).find(({ id }) => id > send)?.id ?? Infinity;
-  const isAcked = eventsOfKind(trace, 'receive').some((id) => {
-    const ack = payloadAt('Ack', trace, id);
-    return (
-      id < periodEnd &&
-      ack?.prober === probe.prober &&
-      ack.sequence === probe.sequence &&
-      trace.lanes[trace.lane(id)] === ack.prober
-    );
-  });
-  return isAcked
-    ? say`${probe.prober} needs only one ack of ${probe.target} before its period ends, directly or through a helper.`
-    : undefined;
+function tellOtherAck({ payload, later, received }: Run): Words | false {
+  const probe = payload('Ping', 'Ack', 'PingReq');
+  if (probe === undefined || later('suspect').some(({ detail }) => detail.member === probe.target)) return false;
+  const { prober, target, sequence } = probe;
+  const acks = received('Ack').filter(({ to, payload }) => to === prober && payload.prober === prober);
+  const ack = acks.find(({ payload }) => payload.sequence === sequence);
+  if (ack === undefined || later('probe', prober).some(({ id }) => id < ack.id)) return false;
+  return say`${prober} needs only one ack of ${target} before its period ends, directly or through a helper.`;
 }

@@ -1,12 +1,12 @@
 /** A database can take the place of the coordinator. */
 import { say } from '#say';
 import type { Tolerance } from '../../../core/sim/define.ts';
-import { isCoordinator, whyFault } from '../../two-phase-commit/shared.ts';
+import { commitReasons, isCoordinator } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
   despite: ['decide-alone', 'skip-precommit', 'ignore-a-no', 'no-termination'],
-  ofFault: whyFault,
+  reasons: commitReasons,
   recoveries: ({ scenario, trace }) =>
     stepsIn('take-over', trace).map(({ at, process, detail }) => ({
       at,

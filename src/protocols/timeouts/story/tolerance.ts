@@ -1,7 +1,7 @@
 /** Which delays a timeout allows. */
 import { msText } from '../../../core/base/words.ts';
-import { eventsOfKind, type Fault, type Tolerance } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { type Fault, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { timeoutIn } from './work.ts';
 
@@ -9,22 +9,19 @@ const TIMER_FAULTS: readonly Fault['kind'][] = ['crash', 'wipe', 'pause', 'snooz
 
 export const tolerance: Tolerance = {
   despite: ['timeout-means-failure'],
-  ofFault(fault, { scenario, trace, world, hit }) {
-    if (fault.kind !== 'delay' && fault.kind !== 'pause') return undefined;
-    const timeout = timeoutIn(world);
-    const late = eventsOfKind(trace, 'receive').filter((id) =>
-      fault.kind === 'delay'
-        ? hit.includes(trace.cause(id))
-        : trace.lanes[trace.lane(id)] === fault.process && trace.at(id) === fault.until,
-    );
-    // A fault at a client can stop or shift its timer, so that a missing report proves nothing.
-    const isTimerOff = scenario.faults.some(
-      (one) => 'process' in one && TIMER_FAULTS.includes(one.kind) && scenario.clients.includes(one.process),
-    );
-    if (late.length === 0 || isTimerOff) return undefined;
-    const since = trace.at(Math.min(...late.map((id) => trace.cause(id))));
-    const end = trace.at(Math.max(...late)) + timeout;
-    const isInTime = end <= world.at && stepsIn('report', trace, { since }).every(({ at }) => at > end);
-    return isInTime && strings.stillInTime(msText(timeout));
-  },
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    {
+      // A fault at a client can stop or shift its timer, so that a missing report proves nothing.
+      provided: ({ scenario: { faults, clients } }) =>
+        !faults.some((one) => 'process' in one && TIMER_FAULTS.includes(one.kind) && clients.includes(one.process)),
+    },
+    when({ on: ['delay', 'pause'] })
+      .and(({ arrivals, received, process, until, world, trace, steps }) => {
+        const late = [...arrivals, ...received().filter(({ to, at }) => to === process && at === until)];
+        const since = Math.min(...late.map(({ send }) => trace.at(send)));
+        const end = (late.at(-1)?.at ?? Infinity) + timeoutIn(world);
+        return end <= world.at && !steps('report').some(({ at }) => since <= at && at <= end);
+      })
+      .tolerated(({ world }) => strings.stillInTime(msText(timeoutIn(world)))),
+  ]),
 };

@@ -1,33 +1,28 @@
-/** Why the client suspects the server, or does not. */
-import { say } from '#say';
 import { inMs } from '../../../core/base/words.ts';
-import { harmful, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { opinionsOf, silenceOf } from '../../common/detection.ts';
 import { limitsIn } from '../figures/round-trips.ts';
 
+const silenceIn = (run: Incident) => silenceOf(run, limitsIn(run.world).timeout + 1);
+
 export const tolerance: Tolerance = {
   despite: ['forget-the-way-back', 'unbounded-pause'],
-  ofFault(fault, run) {
-    const [client, server] = run.scenario.processes;
-    if (fault.kind === 'crash' && fault.process === client)
-      return say`While ${client} is down it sends no request, so it cannot suspect ${server} wrongly.`;
-    if (fault.kind === 'crash' && fault.process === server) {
-      const isNoticed = opinionsOf(run).some(
-        ({ subject, state, from, after }) =>
-          subject === server && state === 'late' && from === fault.at && after === 'down',
-      );
-      if (isNoticed)
-        return say`${server} really is down when the timeout runs out, so ${client} is right to suspect it.`;
-    }
-    const { timeout } = limitsIn(run.world);
-    const silence = silenceOf(fault, run, timeout + 1);
-    if (fault.kind !== 'delay' && fault.kind !== 'pause')
-      return harmful(
-        silence === 'mistaken' ? say`To ${client}, a lost message looks the same as a crash of ${server}.` : undefined,
-      );
-    return (
-      silence === 'short' &&
-      say`No reply misses the timeout of ${inMs(timeout, 0)} in that time, so ${client} suspects nothing.`
-    );
-  },
+  reasons: reasonTable((when) => [
+    { names: { client: ({ scenario }) => scenario.processes[0], server: ({ scenario }) => scenario.processes[1] } },
+    { names: { timeout: ({ world }) => inMs(limitsIn(world).timeout, 0) } },
+    when({ on: 'crash', process: 0 }).tolerated(
+      'While {client} is down it sends no request, so it cannot suspect {server} wrongly.',
+    ),
+    when({ on: 'crash', process: 1 })
+      .and((run) =>
+        opinionsOf(run).some(({ state, from, after }) => state === 'late' && from === run.at && after === 'down'),
+      )
+      .tolerated('{server} really is down when the timeout runs out, so {client} is right to suspect it.'),
+    when({ on: 'loss' })
+      .and((run) => silenceIn(run) === 'mistaken')
+      .harmful('To {client}, a lost message looks the same as a crash of {server}.'),
+    when({ on: ['delay', 'pause'] })
+      .and((run) => silenceIn(run) === 'short')
+      .tolerated('No reply misses the timeout of {timeout} in that time, so {client} suspects nothing.'),
+  ]),
 };

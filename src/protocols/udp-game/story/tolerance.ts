@@ -1,37 +1,33 @@
 /** Why the game needs no single message, and no single player. */
 import { say } from '#say';
-import { type Fault, type FaultedRun, harmful, type Tolerance, type Why } from '../../../core/sim/define.ts';
-import { isPlayer, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { isPlayer, type messages, type steps } from '../algorithm/messages.ts';
 
-export const tolerance: Tolerance = { despite: ['show-what-arrives', 'wait-for-each'], ofFault };
-
-function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why {
-  if (fault.kind === 'wipe' && !trace.streams && isPlayer(fault.process))
-    return (
-      stepsIn('show', trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
-      say`Each snapshot holds the whole game, so ${fault.process} has its picture back with the next one.`
-    );
-  const send = hit.findLast((id) => trace.word(id) === 'Snapshot');
-  if (send === undefined) return undefined;
-  const process = trace.lanes[trace.to(send)] ?? '';
-  if (trace.streams) {
-    const isShownLater = stepsIn('show', trace, { process }).some(({ id }) => id > send);
-    const isHeldUp = isShownLater && ['drop', 'delay', 'cut', 'isolate', 'partition'].includes(fault.kind);
-    return harmful(
-      isHeldUp ? 'A stream keeps the order, so new snapshots must wait until the missing ones arrive.' : undefined,
-    );
-  }
-  const number = payloadAt('Snapshot', trace, send)?.number ?? 0;
-  const later = (name: 'show' | 'late') => stepsIn(name, trace, { process }).filter(({ id }) => id > send);
-  if (fault.kind === 'duplicate')
-    return (
-      scenario.flaws.length === 0 &&
-      later('late').some(({ detail }) => detail.number === number) &&
-      say`The copy is not newer than the picture of ${process}, so ${process} drops it.`
-    );
-  if (scenario.flaws.includes('wait-for-each')) return undefined;
-  if (fault.kind === 'delay' && scenario.flaws.includes('show-what-arrives')) return undefined;
-  const next = later('show').find(({ detail }) => detail.number >= number)?.detail.number;
-  if (next === undefined || next === number) return undefined;
-  return say`Each snapshot holds the whole game, so snapshot ${next} makes up for all that ${process} has missed.`;
-}
+export const tolerance: Tolerance = {
+  despite: ['show-what-arrives', 'wait-for-each'],
+  reasons: reasonTable<typeof messages, typeof steps>((when) => [
+    when({ on: ['drop', 'delay', 'cut', 'isolate', 'partition'] })
+      .and(
+        ({ trace, hit, later }) =>
+          trace.streams && hit('Snapshot').some((one) => later('show', one.to).some(({ id }) => id > one.id)),
+      )
+      .harmful('A stream keeps the order, so new snapshots must wait until the missing ones arrive.'),
+    { provided: ({ trace }) => !trace.streams },
+    when({ on: 'wipe', process: isPlayer, does: 'show' }).tolerated(
+      'Each snapshot holds the whole game, so {process} has its picture back with the next one.',
+    ),
+    when({ on: 'duplicate', types: ['Snapshot'], unless: 'any flaw' })
+      .and(({ later, to, payload }) =>
+        later('late', to).some(({ detail }) => detail.number === payload('Snapshot')?.number),
+      )
+      .tolerated('The copy is not newer than the picture of {to}, so {to} drops it.'),
+    when({ on: ['loss', 'delay'], unless: ['wait-for-each'] })
+      .and(({ fault, scenario }) => fault.kind !== 'delay' || !scenario.flaws.includes('show-what-arrives'))
+      .tolerated(({ hit, later }) => {
+        const last = hit('Snapshot').at(-1);
+        const next = last && later('show', last.to).find(({ detail }) => detail.number >= last.payload.number);
+        if (!last || !next || next.detail.number === last.payload.number) return false;
+        return say`Each snapshot holds the whole game, so snapshot ${next.detail.number} makes up for all that ${last.to} has missed.`;
+      }),
+  ]),
+};

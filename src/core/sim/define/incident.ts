@@ -1,0 +1,104 @@
+/** One fault and what followed it, as the conditions and sentences of a `reasonTable` read them. */
+import { memoize } from '../../base/memoize.ts';
+import type { Fault, ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
+import type { FaultedRun, FinishedRun } from '../protocol/tolerance.ts';
+import type { DetailOf, MessageSpecs, PayloadOf, StepSpecs } from './messages.ts';
+import { type FoundMessage, type FoundStep, readerOf } from './reader.ts';
+import { eventsOfKind } from './work.ts';
+
+/** The send or the arrival of a message. */
+export interface Passage<Messages extends MessageSpecs = MessageSpecs, Type extends keyof Messages = keyof Messages>
+  extends FoundMessage<PayloadOf<Messages[Type]>> {
+  readonly id: EventId;
+  readonly type: Type;
+}
+
+type StepQuery<Steps extends StepSpecs> = <Name extends keyof Steps & string>(
+  name: Name,
+  process?: ProcessId,
+) => readonly FoundStep<DetailOf<Steps[Name]>>[];
+
+/** Without types, it finds all. */
+type MessageQuery<Messages extends MessageSpecs> = <Type extends keyof Messages & string = keyof Messages & string>(
+  ...types: Type[]
+) => readonly Passage<Messages, Type>[];
+
+export interface Incident<Messages extends MessageSpecs = MessageSpecs, Steps extends StepSpecs = StepSpecs>
+  extends FinishedRun {
+  readonly fault: Fault;
+  /** The process that the fault names, or ''. */
+  readonly process: ProcessId;
+  /** When it first acts. */
+  readonly at: TrueTime;
+  /** Infinity if it has no end. */
+  readonly until: TrueTime;
+  /** The first message that it hits. Without one, `send` is -1 and the rest is ''. */
+  readonly send: EventId;
+  readonly type: (keyof Messages & string) | '';
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  /** The payload of that message, if it has one of these types. */
+  payload<Type extends keyof Messages & string>(...types: Type[]): PayloadOf<Messages[Type]> | undefined;
+  /** The messages that it loses, delays or copies, and their arrivals. */
+  readonly hit: MessageQuery<Messages>;
+  readonly arrivals: readonly Passage<Messages>[];
+  /** Those of the whole run. */
+  readonly sent: MessageQuery<Messages>;
+  readonly received: MessageQuery<Messages>;
+  readonly steps: StepQuery<Steps>;
+  /** The steps before the fault first acts, after that, and from then until it ends. */
+  readonly earlier: StepQuery<Steps>;
+  readonly later: StepQuery<Steps>;
+  readonly meanwhile: StepQuery<Steps>;
+  /** The event by which its process first restarts afterwards. */
+  readonly restart: EventId | undefined;
+}
+
+const { stepsIn } = readerOf<MessageSpecs, StepSpecs>({}, {});
+
+export const incidentOf = memoize(({ start, hit, ...run }: FaultedRun): Incident => {
+  const { fault, trace } = run;
+  const process = 'process' in fault ? fault.process : '';
+  const until = ('until' in fault ? fault.until : undefined) ?? Infinity;
+  const query =
+    (ids: readonly EventId[]) =>
+    <Type extends string>(...types: Type[]) =>
+      ids
+        .filter((id) => types.length === 0 || types.some((type) => type === trace.word(id)))
+        .map((id) => passageAt<Type>(trace, id));
+  const steps: Incident['steps'] = (name, process) => stepsIn(name, trace, process === undefined ? {} : { process });
+  const later: Incident['later'] = (name, process) => steps(name, process).filter(({ id }) => id > start);
+  const [first] = query(hit.slice(0, 1))();
+  const { send = -1, type = '', from = '', to = '' } = first ?? {};
+  const receives = eventsOfKind(trace, 'receive');
+  const isHit = new Set(hit);
+  return {
+    ...run,
+    process,
+    at: trace.at(start),
+    until,
+    send,
+    type,
+    from,
+    to,
+    payload: (...types) => query(hit.slice(0, 1))(...types)[0]?.payload,
+    hit: query(hit),
+    arrivals: query(receives.filter((id) => isHit.has(trace.cause(id))))(),
+    sent: query(eventsOfKind(trace, 'send')),
+    received: query(receives),
+    steps,
+    earlier: (name, process) => steps(name, process).filter(({ id }) => id < start),
+    later,
+    meanwhile: (name, process) => later(name, process).filter(({ at }) => at < until),
+    restart: eventsOfKind(trace, 'restart').find((id) => id > start && trace.lanes[trace.lane(id)] === process),
+  };
+});
+
+function passageAt<Type extends string>(trace: Trace, id: EventId): Passage<MessageSpecs, Type> {
+  const [from = '', to = ''] = [trace.lanes[trace.from(id)], trace.lanes[trace.to(id)]];
+  const send = trace.kind(id) === 'send' ? id : trace.cause(id);
+  // The caller has selected the event by its type.
+  return { id, send, at: trace.at(id), from, to, type: trace.word(id), payload: trace.extra(id) } as never;
+}
