@@ -1,9 +1,11 @@
 /** The title of a scenario as the page shows it: one of the gallery has it in the language of the page, the scenario itself in English. */
 import * as strings from '#strings/moments.ts';
-import type { Scenario } from '../core/model/scenario.ts';
+import { lengthText } from '../core/base/words.ts';
+import type { Fault, Scenario } from '../core/model/scenario.ts';
 import { requestText } from '../core/model/trace/operation-text.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import { faultLabels } from './faults/fault-label.ts';
+import { isLasting } from './faults/fault-kinds.ts';
+import { describeFault, faultLabels } from './faults/fault-label.ts';
 import { originOf } from './origin.ts';
 
 /** More would not fit a card. */
@@ -30,11 +32,19 @@ export function runTitle(scenario: Scenario, protocol: ProtocolDefinition): stri
 export function listedTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
   const title = shownTitle(scenario, protocol);
   if (title !== '') return title;
-  const faults = scenario.faults.map(faultLabels(protocol, scenario));
+  const faults = scenario.faults.map(faultLabels(protocol, scenario, (fault) => asEvent(fault, protocol)));
   const requests = scenario.workload.filter(({ when }) => 'at' in when).map(requestText);
   const lines = [...new Set(faults.length > 0 ? faults : requests)];
   const named = [...lines.slice(0, MAX_NAMED_LINES), ...(lines.length > MAX_NAMED_LINES ? ['…'] : [])];
   return named.length === 0 ? protocol.title : strings.titleWithLines(protocol.title, named.join('; '));
+}
+
+/** A title holds for the whole run, but "S4 is down" only until S4 restarts. */
+function asEvent(fault: Fault, protocol: ProtocolDefinition): string {
+  if (fault.kind === 'crash') return String(strings.crashes(fault.process));
+  const words = describeFault(fault, protocol);
+  const until = isLasting(fault) ? fault.until : undefined;
+  return until === undefined ? words : strings.lasting(words, lengthText(until - fault.at));
 }
 
 /** For a picture in someone's own slides, where it does not matter which run it was edited from. */

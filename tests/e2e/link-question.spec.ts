@@ -9,7 +9,7 @@ test('a shared link has a title, asks its question, and hides the rest until it 
   await known(page);
   await button('Share').click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByLabel('Title')).toHaveValue('Raft: S4 is down');
+  await expect(dialog.getByLabel('Title')).toHaveValue('Raft: S4 crashes');
   await dialog.getByLabel('Title').fill('Week 3');
   await dialog.getByLabel('Question for this moment').fill(QUESTION);
   await page.keyboard.press('Enter');

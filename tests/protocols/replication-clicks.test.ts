@@ -39,12 +39,7 @@ it.each([
   ['consistent-hashing/add-a-server', '@300ms wipe S2', 'allowed', /25 % of all hashes have two owners/],
   ['chord/lookup', '@500ms partition N1,N8,N14/N21,N32,N38,N42,N48,N51,N56', 'allowed', /The ring is cut/],
   ['chord/lookup', '@140ms drop N51-C1.1', 'open', /times out and retries the lookup of key 54/],
-  [
-    'craq/reply-from-head',
-    '@1.35s wipe S2',
-    'broken',
-    /Server 3 has x=1 as its update 1, and Server 2 before it has x=\d\d there/,
-  ],
+  ['craq/reply-from-head', '@1.35s wipe S2', 'broken', /differ at update 1: Server 3 has x=1, but Server 2 has x=\d\d/],
   ['dvv/ignore-context', '@1.2s wipe S1', 'broken', /A false conflict arose/],
   ['dvv/one-replica', '@600ms wipe S1', 'broken', /empty disk.\nClient 1 writes x=c.*discards x=c: a lost write/s],
   [

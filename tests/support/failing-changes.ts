@@ -13,7 +13,7 @@ export function runOf(lines: string) {
 export function failuresOf(lines: string): readonly string[] {
   const run = runOf(lines);
   const broken = run.protocol.monitors.filter((_, place) => run.verdicts[place].holds === false).map(({ id }) => id);
-  return /more (does not finish|finishes only part)|is still not done/.test(outcomeOf(run).text)
+  return /more (does not finish|does not end|finishes only part)/.test(outcomeOf(run).text)
     ? [...broken, 'undone']
     : broken;
 }

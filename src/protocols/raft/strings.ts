@@ -163,7 +163,7 @@ export const leaseBinds = (leader: string, voters: readonly string[]) =>
 export const leaderBinds = (leader: string, voters: readonly string[]) =>
   say`${leader} has no majority, but its heartbeats keep ${listOf(voters)} from voting for another leader.`;
 export const asksForPreVotes = (process: string, term: number) =>
-  say`${process} timed out. It stays in term ${term} and first asks whether it would be elected. Unlike a newer term, that deposes no leader.`;
+  say`${process} timed out. It first asks whether it would be elected. Meanwhile it stays in term ${term}, so no leader has to step down.`;
 export const takesOver = (process: string, term: number) =>
   say`The leader tells ${process} to take over. ${process} becomes a candidate in term ${term} at once, without waiting for its election timeout.`;
 export const winsPreVote = (process: string, term: number) =>
@@ -188,6 +188,8 @@ export const replicates = (process: string, value: string, index: number) =>
   say`${process} appends ${value} to its log as entry ${index}. The entry now needs a majority.`;
 export const getsMissed = (process: string, first: number, last: number) =>
   say`${process} has fallen behind. It gets the missing entries ${first} to ${last} from the leader.`;
+export const getsMissedEntry = (process: string, index: number) =>
+  say`${process} has fallen behind. It gets the missing entry ${index} from the leader.`;
 export const reads = (process: string, value: string) => say`${process} reads ${value}.`;
 export const readsStale = (process: string, value: Words, newer: string) =>
   say`${process} reads the old value ${value}, although ${newer} was confirmed before it asked.`;
@@ -230,8 +232,8 @@ export const winsWith = (process: string, voters: readonly string[], count: numb
 export const cannotCommit = (process: string, value: string) =>
   say`${process} appends ${value}, but cannot commit it for now.`;
 export const stands = (process: string, term: number) => say`${process} <now>asks for votes</now> in term ${term}.`;
-export const titleCannotCommit = 'Cannot commit';
-export const titleCannotWin = 'Cannot win';
+export const titleCannotCommit = (process: string) => `${process} cannot commit`;
+export const titleCannotWin = (process: string) => `${process} cannot win`;
 
 export const asksForVotes = (process: string, forced: boolean, term: number, count: number) =>
   say`${process} ${forced ? 'is made to time out' : 'timed out'} and <now>asks for votes</now> in term ${term}. It needs ${count}, including its own.`;
@@ -306,8 +308,8 @@ export const hearsNobody =
   'Its followers still hear it, so they have no reason to replace it. But too few replies get back.';
 export const stillLeads = 'you still lead';
 export const grantsLease = 'lease granted';
-export const splitsAgain = (count: number, term: number) =>
-  say`All ${count} servers time out at the same instant again. Each votes for itself, so nobody can win term ${term} either.`;
+export const timeOutAtOnce = (servers: readonly string[], term: number) =>
+  say`${listOf(servers)} time out at the same instant. Each votes for itself, so the vote is split and nobody can win term ${term}.`;
 export const mayOverwrite = (process: string) => say`${process} could still overwrite it.`;
 export const wasCommitted = (index: number) => say`But entry ${index} was already committed, and must never be lost.`;
 export const othersMayElect = 'Its heartbeats stop, which clears the way for an election.';

@@ -21,7 +21,8 @@ export function caveatOf(comparison: Comparison, isFault: boolean, hasReason: bo
   }
   const caveat = tellCaveat(comparison);
   if (caveat === answer.sameClaimBreaks && onlyBrokenIn(now, other)) return strings.anotherBreaks;
-  if (caveat === strings.harmAnyway && endsAlike(comparison)) return strings.sameOutcomeWithout;
+  if (caveat === strings.harmAnyway && difference !== 'harm' && endsAlike(comparison))
+    return strings.sameOutcomeWithout;
   if (caveat === strings.harmAnyway && !isFault) return strings.wentWrongBefore;
   if (caveat !== answer.hidesFlaw) return caveat;
   // A setting may switch off the part of the algorithm that has the flaw.

@@ -1,12 +1,14 @@
 /** What an edit did, found by comparing just two runs: a verdict with its reason (docs/effects.md). */
 
 import type { Words } from '#say';
+import * as labels from '#strings/effect-labels.ts';
 import * as strings from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
+import { operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Comparison, compareRuns, isBroken } from '../effects/compare-runs.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
@@ -16,7 +18,7 @@ import { findOutcome } from '../outcome/outcome.ts';
 import { hasSameChances } from '../path/alignment.ts';
 import { type Blame, brokenAssumption } from './blame.ts';
 import { caveatOfOrders } from './caveats.ts';
-import { changesSetup } from './edits.ts';
+import { addedOrders, changesSetup } from './edits.ts';
 import { whyNothing } from './reason.ts';
 import { rowsOf } from './rows.ts';
 import { tellEdit } from './tell-edit.ts';
@@ -67,10 +69,10 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   const outcome = yield* findOutcome(run);
   const rows = rowsOf(comparison, faults, outcome?.brief ?? '');
   const isSetup = changesSetup(run, scenario);
-  // A request is no experiment: the history tells what became of it.
+  // A request is no experiment, so its verdict is what became of it.
   if (!isSetup && !isWorse(difference)) {
     const shown = difference === 'fine' && outcome?.result !== 'fine' ? 'undecided' : difference;
-    return { ...plain(shown, caveatOfOrders(comparison)), verdict: '' };
+    return { ...plain(shown, caveatOfOrders(comparison)), verdict: fateOf(run, scenario) };
   }
   const text = isSetup ? yield* tellEdit(comparison, faults, rows) : caveatOfOrders(comparison);
   // The page can name only the processes that the run still has.
@@ -88,6 +90,16 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
     wasLucky: wasLucky(comparison),
     hasPath: isSetup && hasSameChances(run.scenario, scenario),
   };
+}
+
+/** Empty unless the edit adds a single request. */
+function fateOf(run: Simulation, before: Scenario): string {
+  const { requests } = addedOrders(run, before);
+  const jobs = operationJobs(run).filter(({ process, from }) =>
+    requests.some(({ client, when }) => client === process && 'at' in when && when.at === from),
+  );
+  if (jobs.length === 0) return '';
+  return jobs.every(({ status }) => status === 'done' || status === 'refused') ? labels.answered : labels.notAnswered;
 }
 
 /** Whether the edit itself gives up a promise, as a clock's jump can. */

@@ -13,7 +13,7 @@ import { endsAlike } from './tell-result.ts';
 
 export interface Verdict {
   readonly difference: Difference;
-  /** Empty for a request or an action that makes nothing worse. */
+  /** Empty for an action, or the removal of a request, that makes nothing worse. */
   readonly verdict: string;
   /** Set where the verdict says more than the difference. */
   readonly nuance?: 'outage' | 'better' | 'faster';

@@ -24,9 +24,9 @@ export type FaultLabel = (fault: Fault) => string;
 export function faultLabels(
   protocol: Pick<ProtocolDefinition, 'prompts' | 'names' | 'accidents'> & Labelling,
   scenario: NamedRun['scenario'],
+  describe: FaultLabel = (fault) => describeFault(fault, protocol),
 ): FaultLabel {
   const promptTitle = promptTitles(protocol, scenario);
-  const describe = (fault: Fault) => describeFault(fault, protocol);
   // The delay of a message with its author's words only places its arrow.
   const timerOf = ({ timer, label }: Extract<Fault, { kind: 'trigger' }>) =>
     label === undefined ? timer : timer.replace(/^(to\w+):.*/, '$1');

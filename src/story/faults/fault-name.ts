@@ -4,8 +4,9 @@ import * as strings from '#strings/answer.ts';
 import * as titles from '#strings/moments.ts';
 import { present } from '../../core/base/assert.ts';
 import { lengthText } from '../../core/base/words.ts';
-import type { Fault } from '../../core/model/scenario.ts';
+import type { Fault, Request } from '../../core/model/scenario.ts';
 import { findSend } from '../../core/model/trace/find-send.ts';
+import { requestText } from '../../core/model/trace/operation-text.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { without } from '../../core/sim/staging/lines.ts';
 import { hasBegun, hitsMany } from '../../core/sim/staging/written.ts';
@@ -31,6 +32,18 @@ export function nameOfFault(run: Simulation, fault: Fault): string {
   const name = ownName(run, fault);
   if (name !== undefined) return withNames(run, name);
   return label(fault.staged ? { ...fault, staged: without(fault.staged, 'condition') } : fault);
+}
+
+/** `C1 writes x=3 via S1`, with process ids. */
+export function nameOfRequest(request: Request): string {
+  const { client, op, key, value, args, via } = request;
+  const words =
+    args === undefined && op === 'read'
+      ? strings.reads(client, key)
+      : args === undefined && op === 'write'
+        ? strings.writes(client, value === undefined ? key : requestText(request))
+        : strings.sendsRequest(client, requestText(request));
+  return via === undefined ? words : strings.throughServer(words, via);
 }
 
 /** undefined: the words on the fault's clip will do. */

@@ -16,10 +16,11 @@ import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Occasion, Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import { type Line, timesOf } from '../../core/sim/staging/lines.ts';
+import { flawsInForce } from '../departures.ts';
 import { handlerOf } from '../find-messages.ts';
 import { originOf } from '../origin.ts';
 import { stepTexts } from './default-telling.ts';
-import { fittingAt } from './fit.ts';
+import { fittingAt, isSlide } from './fit.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
 import { worldOfEvent } from './overtaken.ts';
@@ -107,7 +108,7 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
   const { id, kind, process = '' } = event;
   const isTold = told !== undefined || ['receive', 'timer', 'crash', 'restart', 'invoke'].includes(kind);
   const difference = isTold ? tellDifference(run, id) : undefined;
-  if (difference === undefined) return told;
+  if (difference === undefined) return told && withFlaw(run, event, told);
   if (kind === 'crash' || kind === 'restart')
     return {
       text: joined([told?.text ?? (kind === 'crash' ? strings.crashes : strings.restarts)(process), difference]),
@@ -122,6 +123,17 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
   const isAbout = differencesAt(run, id).some(({ rule }) => rule.id === told?.rule?.definition.id);
   const note = told && !isAbout ? strings.alsoInStep(difference) : difference;
   return { ...said, text: fittingAt(run, event.at, [said.text, note], [said.plain ?? said.text, note]) };
+}
+
+/** Says so if a flaw turns a decision of this step. A gallery run's own sentences were written for its flaw, and stay. */
+function withFlaw(run: Simulation, { id, at }: TraceEvent, told: Telling): Telling {
+  const flaw = flawsInForce(run).find(
+    ({ changes }) => changes && decisionsAt(run, id).some(({ rule, departs }) => departs && rule.id in changes),
+  );
+  if (flaw === undefined) return told;
+  const note = strings.usesFlaw(flaw.title);
+  const text = fittingAt(run, at, [told.text, note, strings.isLeftOut(flaw.rule)], [told.text, note]);
+  return { ...told, why: joined([told.why, note]), text: isSlide(run, at) ? told.text : text };
 }
 
 /** The picture shows the messages, so they are told only where the process records no step. */

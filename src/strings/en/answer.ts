@@ -43,3 +43,8 @@ export const withoutTheFault = (value: string) => `Without this fault: ${value}.
 export const comparedLines = 'Changed lines (- before, + now):';
 export const moreLines = (count: number) => `and ${count} more`;
 export const showWhy = 'Show why';
+export const reads = (client: string, key: string) => `${client} reads ${key}`;
+export const writes = (client: string, value: string) => `${client} writes ${value}`;
+export const sendsRequest = (client: string, request: string) => `${client} sends “${request}”`;
+export const throughServer = (request: string, server: string) => `${request} via ${server}`;
+export const editOfText = 'Your edit of the text';

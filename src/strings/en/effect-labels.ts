@@ -25,3 +25,5 @@ export const lucky = 'no harm this time';
 export const exposes = 'lets the damage show';
 export const sameOutcome = 'same outcome';
 export const noPath = 'No single chain of events leads from this edit to its result.';
+export const answered = 'answered';
+export const notAnswered = 'no answer in this run';

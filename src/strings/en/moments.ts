@@ -84,6 +84,7 @@ export const isThe = (process: string, role: string) => say`${process} is the ${
 export const thinksItIs = (process: string, role: string) => say`${process} thinks that it is the ${role}.`;
 export const wasReplaced = (process: string, role: string, epoch: string, successor: string, newEpoch: string) =>
   `${process} still thinks that it is the ${role} (${epoch}), but ${successor} has taken over (${newEpoch}).`;
+export const lasting = (fault: string, length: string) => `${fault} for ${length}`;
 export const titleWithLines = (protocol: string, lines: string) => `${protocol}: ${lines}`;
 export const eachActAs = (names: readonly string[], role: string) => say`${list(names)} each act as ${role}.`;
 export const allUp = (count: number) => (count === 1 ? 'The process is up.' : 'All processes are up.');

@@ -18,7 +18,7 @@ export const failedAndUnanswered = (noun: string, failed: number, count: number,
 export const waitForOne = (noun: string) => `The wait for one ${noun}`;
 
 export const stillSo = (time: string) => say`Simulating ${time} more does not finish the work.`;
-export const stillUndone = (time: string) => say`The waiting work is still not done ${time} later.`;
+export const stillUndone = (time: string) => say`Simulating ${time} more does not end the wait.`;
 export const partlyLater = (time: string) => say`Simulating ${time} more finishes only part of it.`;
 export const doneLater = (time: string) => say`The waiting work needs ${time} more than the run has.`;
 export const decidedLater = (text: Words) => say`If the run goes on: ${text}`;

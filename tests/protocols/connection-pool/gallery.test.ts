@@ -27,5 +27,5 @@ set pool=3 msl=1ms interval=30ms
 });
 
 it('does not speak of finishing an endless series of requests', () => {
-  expect(outcomeOf(runText(`${textOf('pool')}\n@500ms crash S2`))?.text).toContain('still not done 4 s later');
+  expect(outcomeOf(runText(`${textOf('pool')}\n@500ms crash S2`))?.text).toContain('4 s more does not end the wait');
 });

@@ -8,8 +8,8 @@ import { isPastEnd, plannedRun } from '../../../store/live.ts';
 import { answeredStep } from '../../../store/telling.ts';
 import type { Answer } from '../../../story/answer/answer.ts';
 import type { Effect } from '../../../story/answer/effect.ts';
-import { lineChanges } from '../../../story/answer/line-changes.ts';
 import { isWorse } from '../../../story/effects/difference.ts';
+import { nameOfFaults } from '../../../story/faults/fault-name.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useAnswer } from '../../document/session/told.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -17,8 +17,6 @@ import ending from '../map/outcome.module.css';
 import { Unbroken } from '../picture/unbroken.tsx';
 import { BeforeAndNow, Heading } from './effect-text.tsx';
 import styles from './effects.module.css';
-
-const MAX_LINES = 2;
 
 /** The outcome says why a run is worse, so the edit's own reason then waits until `isExplained`. */
 export function WholeAnswer({ isExplained = false }: { readonly isExplained?: boolean }) {
@@ -41,22 +39,12 @@ export function WholeAnswer({ isExplained = false }: { readonly isExplained?: bo
   );
 }
 
-/** The label of its step of Undo. Typed text has no telling label, so its changed lines are listed. */
+/** The label of its step of Undo. Typed text has no telling label, so the faults that it adds are named. */
 function EditName({ effect }: { readonly effect: Effect }) {
   const label = useSession((state) => answeredStep(state)?.label ?? '');
   const run = useSession((state) => plannedRun(state));
   if (label !== editTheText) return label.replace(/^\p{Ll}(?=\p{Ll}*( |$))/u, (first) => first.toUpperCase());
-  const lines = lineChanges(run, effect.before);
-  return (
-    <>
-      {lines.slice(0, MAX_LINES).map((line) => (
-        <code key={line} className={styles.line}>
-          {line}{' '}
-        </code>
-      ))}
-      {lines.length > MAX_LINES && strings.moreLines(lines.length - MAX_LINES)}
-    </>
-  );
+  return effect.faults.length > 0 ? nameOfFaults(run, effect.faults) : strings.editOfText;
 }
 
 export function Ending({ result, text, doubt }: Answer['outcome']) {

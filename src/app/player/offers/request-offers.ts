@@ -4,6 +4,7 @@ import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { printOperation } from '../../../core/scenario/text/print.ts';
 import { countOperations } from '../../../core/scenario/validate/check-workload.ts';
 import { addRequest } from '../../../store/setting-edits.ts';
+import { nameOfRequest } from '../../../story/faults/fault-name.ts';
 import { withNames } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
 import { parseLine } from './parse-line.ts';
@@ -69,9 +70,10 @@ export function requestOffer(point: EditPoint, client: ProcessId, operation: str
   const { protocol, scenario, world, at } = point;
   const parsed = parseLine(point, `@${at / 1000}ms ${client} ${operation}`);
   const name = withNames(point, client);
-  const offer: Offer = { title: operation, label: `${name} ${operation}`, edit: (same) => same };
+  const request = parsed.ok ? parsed.value.workload[0] : undefined;
+  const label = request ? withNames(point, nameOfRequest(request)) : operation;
+  const offer: Offer = { title: operation, label, edit: (same) => same };
   if (!parsed.ok) return { ...offer, obstacle: parsed.error };
-  const [request] = parsed.value.workload;
   if (request === undefined) return { ...offer, obstacle: strings.writeAnOperationLikeWrite };
   const sole = protocol.soleSender?.(request, scenario);
   if (sole !== undefined && sole.client !== client) {

@@ -43,7 +43,7 @@ export function LoadEditor() {
             checked={model[key] === 'random'}
             onChange={(checked) => {
               const value = checked ? 'random' : 'fixed';
-              session.edit(setModel({ [key]: value }), `${key}=${value}`);
+              session.edit(setModel({ [key]: value }), title);
             }}
           >
             {title}

@@ -29,7 +29,7 @@ export function underChanges<Told extends Assuming>(
   if (told === undefined) return undefined;
   const assumed = [...(told.assumes ?? []).map(({ definition }) => definition.id), ...(restsOn?.(told) ?? [])];
   if (assumed.length === 0 || !unforeseenBy(run, event).some((id) => assumed.includes(id))) return told;
-  const withheld = { focus: undefined, safe: undefined, consequence: undefined, risk: undefined };
+  const withheld = { focus: undefined, safe: undefined, consequence: undefined, why: undefined, risk: undefined };
   return told.plain === undefined ? undefined : { ...told, ...withheld, text: uncoloured(told.plain) };
 }
 

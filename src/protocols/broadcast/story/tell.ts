@@ -78,6 +78,7 @@ function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<
     text: say`${who} receives "${text}" but <now>holds it back</now>: <fault>${fault}</fault>. ${why}.`,
     plain: say`${who} holds "${text}" back.`,
     title: `${who} holds ${text}`,
+    why: say`${fault}.`,
     weight: 'key',
     focus: { chain: 1, effects: false, missing, also: held.needs && [{ ...missing, to: [held.sender, who] }] },
     rule,

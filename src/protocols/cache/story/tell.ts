@@ -204,5 +204,6 @@ function ofBypass({ who, detail: { key, after } }: AtStep<Detail<'bypass'>>): Te
     wait: say`${who} was told to wait for ${key} at every try, and now asks ${DATABASE} without a lease.`,
     write: say`${who} has no confirmation from ${CACHE} for the write of ${key}, and goes on without it.`,
   };
-  return { text: texts[after], title: after === 'write' ? `${who} stops waiting` : `${who} asks ${DATABASE}` };
+  if (after !== 'write') return { text: texts[after], title: `${who} asks ${DATABASE}` };
+  return { text: texts.write, title: `${who} stops waiting`, why: say`${CACHE} has not confirmed the write.` };
 }

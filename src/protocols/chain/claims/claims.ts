@@ -86,7 +86,7 @@ function atUpdate(latest: Latest, world: LiveWorld, event: TraceEvent, process: 
   // After a wipe, two writes can have the same version.
   const name = ({ key, value, version }: Update) => (isWiped ? `${key}=${value}` : `version ${version} of ${key}`);
   const { here, there, place } = strange;
-  const message = `${process} has ${name(here)} as its update ${place}, and ${neighbour} before it has ${there ? `${name(there)} there` : 'no such update'}.`;
+  const message = `${process} and its predecessor ${neighbour} differ at update ${place}: ${process} has ${name(here)}, but ${neighbour} has ${there ? name(there) : 'none'}.`;
   return broken([latest.get(neighbour) ?? event.id, event.id], message);
 }
 

@@ -61,7 +61,8 @@ export function ofCopy({ who, world }: Occasion): Telling {
   if (lost.length === 0)
     return { ...told, text: say`${who} has copied the data of the tail. ${asks}`, title: `${who} catches up` };
   const text = say`${who} copies the data of the tail, and <fault>discards</fault> ${updatesText(lost)}, which the tail does not have. ${asks}`;
-  return { ...told, text, title: `${who} discards ${lost.length === 1 ? 'a write' : 'writes'}` };
+  const why = 'It copies the data of the tail, and the tail has less.';
+  return { ...told, text, why, title: `${who} discards ${lost.length === 1 ? 'a write' : 'writes'}` };
 }
 
 /** The writes that the server had before its last step, and has no more. A repeated write is the same write. */

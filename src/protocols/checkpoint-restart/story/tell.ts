@@ -65,6 +65,7 @@ export const tell = narration<typeof messages, typeof steps>({
       return {
         text: say`${who} lost its state in the crash, so it ignores the order to ${payload.activity}.`,
         title: `${who} has no state`,
+        why: 'It lost its state in the crash.',
       };
     },
   },
@@ -97,5 +98,12 @@ function tellExclusion(at: AtStep<Silence>): Telling {
     others.length > 0 &&
       say`${listOf(others)} ${others.length === 1 ? 'carries' : 'carry'} on, and all stored results are kept.`,
   ]);
-  return { text, title: `${node} is left out`, weight: 'key', rule: reassigns, focus };
+  return {
+    text,
+    title: `${node} is left out`,
+    why: say`${tellSilence(at, node)}.`,
+    weight: 'key',
+    rule: reassigns,
+    focus,
+  };
 }

@@ -48,6 +48,7 @@ export function ofRefusal(at: AtStep<{ ballot: Ballot; promised: Ballot }>): Tel
     assumes: isOwn ? [nextRound, keepsBallot] : [],
     plain: say`${who} refuses ballot ${ballotText(ballot)}.`,
     title: `${ballot.process} is refused`,
+    why: say`${who} has promised the higher ballot ${ballotText(promised)}.`,
     weight: 'key',
     rule: decided(mayPromise) ? mayPromise : mayAccept,
     focus: {

@@ -145,7 +145,8 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
     return { ...proposes, text, despite: [adoptsValue], weight: 'harm' };
   }
   if (requested === value) return { ...proposes, text: say`A promise reported ${value}: ${who} proposes it again.` };
-  const givesWay = { ...proposes, title: `${who} gives way`, weight: 'key' } as const;
+  const why = say`A promise reports ${value}, so it must propose that value.`;
+  const givesWay = { ...proposes, title: `${who} gives way`, why, weight: 'key' } as const;
   const reports = stepsIn('promise', past, RECENT).flatMap(({ process, detail }) =>
     promises.includes(process) && isSame(detail.ballot, ballot) && detail.accepted
       ? { process, ...detail.accepted }

@@ -161,6 +161,7 @@ function ofRefusal({ who, detail, world }: AtStep<{ readonly key: string; readon
         ? say`${who} does not serve ${key} now, so it <fault>refuses</fault>. ${client} must try again later.`
         : say`${place}. ${who} <fault>refuses</fault>, and tells ${client} its list of servers.`,
     title: `${who} refuses`,
+    why: say`It does not serve ${key} now.`,
     assumes: [mayBegin, keysAreNew],
     plain: say`${who} does not serve ${key}, so it refuses.`,
     weight: 'key',

@@ -36,7 +36,8 @@ export function ofMerge(at: AtStep<Merged>): Telling {
   const isLast = merge && data && contentOf(data) === content;
   if (!isLast || unseenIn(merge.own.seen, merge.arrived.seen).length === 0) {
     const gone = isLast && merge.own.set.find(({ element }) => data.set.every((one) => one.element !== element));
-    return { ...plain, title: gone ? `${who} drops ${gone.element}` : `${who} catches up`, focus: { chain: 1 } };
+    const why = gone ? say`The merge with the state of ${from} removes it.` : undefined;
+    return { ...plain, why, title: gone ? `${who} drops ${gone.element}` : `${who} catches up`, focus: { chain: 1 } };
   }
   const both = { ...at, ...merge, data };
   const isNews = (one: Update): boolean => covers(merge.own.seen, one) !== covers(merge.arrived.seen, one);

@@ -68,8 +68,12 @@ function ofReply({
   const operation = payloadAt('Request', past, past.cause(past.cause(event.id)))?.operation;
   if (operation === undefined) return undefined;
   if (!ok) {
-    const why = operation.args?.text === undefined ? say`it found no such item` : say`the text is full`;
-    return { text: say`${from} has turned down “${requestText(operation)}”: ${why}.`, title: `${from} refuses` };
+    const why = operation.args?.text === undefined ? say`It found no such item.` : say`The text is full.`;
+    return {
+      text: say`${from} has turned down “${requestText(operation)}”. ${why}`,
+      title: `${from} refuses`,
+      why,
+    };
   }
   if (value === undefined) return undefined;
   return {
@@ -93,6 +97,7 @@ function ofEarly(
   return {
     text: say`${who} <now>${now}</now>: it depends on <fault>${fault}</fault>, which must be applied first.`,
     title: isHeld ? `${who} holds ${tagText(update)} back` : 'Applied too early',
+    why: isHeld ? say`It depends on ${fault}.` : undefined,
     weight: isHeld ? 'key' : 'harm',
     rule: isLast ? mayApply : undefined,
     despite: missing.length > 0 ? [mayApply] : [],

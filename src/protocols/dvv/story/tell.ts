@@ -137,7 +137,7 @@ function ofWrite(at: At): Telling | undefined {
   const now = say`${value} replaces ${named(gone)}`;
   if (kept.length === 0) {
     const text = say`${client} had seen ${named(gone)}, so its write <now>${now}</now>.`;
-    return { ...shared, text, title: `Only ${value} is left` };
+    return { ...shared, text, title: `Only ${value} remains` };
   }
   const settled = say`keeps ${named(siblings)} as concurrent siblings`;
   const concurrent = { ...shared, assumes: [replaces] };

@@ -76,6 +76,7 @@ function ofNumber({ who, payload: { id }, decided }: AtArrival<Named>): Telling 
       : say`${who} discards the lower number of ${id}.`,
     despite: [answerWait],
     title: isPassed ? `${id} goes round` : `${id} is discarded`,
+    why: isPassed ? undefined : say`Its number is lower than that of ${who}.`,
     focus: { chain: 1 },
     rule: passesOn,
   };
@@ -101,7 +102,14 @@ function ofParticipant(at: Occasion): Telling | undefined {
   const hasLed = wasLeader(at);
   const plain = say`${who} ${hasLed ? 'steps down and ' : ''}sends ${passed === who ? 'its own number' : say`the number of ${passed}`} round the ring.`;
   const proposal = { plain, despite: [answerWait], focus: { chain: 1 }, rule: passesOn };
-  if (hasLed && rivalOf(at)) return { ...proposal, text: plain, title: `${who} steps down`, weight: 'key' };
+  if (hasLed && rivalOf(at))
+    return {
+      ...proposal,
+      text: plain,
+      title: `${who} steps down`,
+      why: 'It takes part in a new election.',
+      weight: 'key',
+    };
   const text =
     passed === who
       ? say`${who} proposes itself: it sends its own number round the ring.`
@@ -118,6 +126,7 @@ function ofYielding({ who, event, world }: Occasion): Telling | undefined {
     assumes: [asks, yields],
     despite: [answerWait],
     title: `${who} yields`,
+    why: say`The higher ${state.answers.at(-1)} has answered.`,
     focus: { chain: 2, counted: { type: 'Answer', since: event.at - waitOf(state) } },
   };
 }
@@ -142,6 +151,7 @@ function ofFollower(at: AtStep<{ readonly leader: ProcessId }>): Telling {
         ...news,
         text: say`${who} is told that <settled>${settled}</settled>, and steps down.`,
         title: `${who} steps down`,
+        why: say`It is told that ${settled}.`,
         weight: 'key',
       }
     : {

@@ -81,7 +81,13 @@ export function ofWait({ who, detail: { primary, absent, left }, world }: At<'wa
     : say`Under the current lease, every append needs ${listOf(absent)}.`;
   const rest = `${roundedLength(left)}${hasDrifted(who, world()) ? ' by its clock' : ''}`;
   const text = say`${reason} So ${who} waits for the lease to expire, in ${rest}.`;
-  return { text, title: `${who} waits for expiry`, weight: isInDoubt ? 'key' : 'turn', focus: { chain: 1 } };
+  return {
+    text,
+    title: `${who} waits for expiry`,
+    why: reason,
+    weight: isInDoubt ? 'key' : 'turn',
+    focus: { chain: 1 },
+  };
 }
 
 /** Only one event of an instant is told, so its sentence names all the replicas. */

@@ -31,6 +31,7 @@ export const tell = narration<typeof messages, typeof steps>({
       text: say`${who} ${REFUSALS[detail.reason]}, so it refuses the request of ${detail.sender}.`,
       plain: say`${who} refuses the request of ${detail.sender}.`,
       title: `${who} refuses`,
+      why: say`It ${REFUSALS[detail.reason]}.`,
       focus: { chain: 1 },
     }),
     retry: ofRetry,

@@ -91,7 +91,8 @@ function ofWait({ detail, decided }: At<'wait'>, store: Store): Telling {
   const { client, key } = detail;
   const text = say`${client} <now>waits for the lock on ${short(key)}</now>, held by ${listOf(detail.holders)}.`;
   const stuck = deadlocked(store).map((one) => one.client);
-  if (!stuck.includes(client)) return { text, title: `${client} waits`, despite, focus: { chain: 1 } };
+  const why = say`The lock on ${short(key)} is held by ${listOf(detail.holders)}.`;
+  if (!stuck.includes(client)) return { text, title: `${client} waits`, why, despite, focus: { chain: 1 } };
   const ignored = decided(detectsDeadlocks)?.departs ? say` The database does not look for it.` : '';
   return {
     text: say`${text} ${listOf(stuck)} now wait for each other: <fault>a deadlock</fault>.${ignored}`,
@@ -179,6 +180,7 @@ function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {
     text: cause ? say`${cause}, so ${ending}` : say`${ending} ${WHY[reason]}`,
     plain: ending,
     title: TITLES[reason] ? `${detail.client} aborted: ${TITLES[reason]}` : `${detail.client} ${fault}`,
+    why: reason === 'requested' ? undefined : WHY[reason],
     weight: 'key',
     rule: CHECKS[reason],
     focus: { chain: stale ? 0 : 1, effects: false, also, key: 'Result', fault: answer },

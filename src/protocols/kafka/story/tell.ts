@@ -335,7 +335,14 @@ function ofCut({ who, detail: { values, offset }, decided }: AtStep<Records>): T
     ? say`<fault>${fault}</fault>: it cuts its log at its own high watermark, without asking the leader.`
     : say`<fault>${fault}</fault>, written under an earlier leader. From offset ${offset} on, it must take the log of the new leader.`;
   const rule = isBlind ? firstCut : cutOffset;
-  return { text, title: `${who} drops ${valuesText(values)}`, weight: 'key', rule, focus: ARRIVAL };
+  return {
+    text,
+    title: `${who} drops ${valuesText(values)}`,
+    why: isBlind ? 'It cuts its log at its own high watermark.' : 'It must take the log of the new leader.',
+    weight: 'key',
+    rule,
+    focus: ARRIVAL,
+  };
 }
 
 function ofProposal({ who, event, detail: { isr } }: AtStep<Isr>, { partition }: Replica): Telling | undefined {

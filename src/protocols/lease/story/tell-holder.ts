@@ -36,12 +36,13 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
     };
     return afterPause(at, {
       text: joined([
-        say`${who} looks at its clock: its lease is over, so <fault>${fault}</fault>.`,
+        say`${who} looks at its clock: ${tellEnd(at)}, so <fault>${fault}</fault>.`,
         settled && say`<settled>${settled}</settled>.`,
       ]),
       plain: say`${who} takes its lease to be over, so ${fault}.`,
       assumes: TIMING,
       title: `${who} does not write`,
+      why: say`By its own clock, ${tellEnd(at)}.`,
       rule: stillValid,
       weight: 'key',
       focus: { ...focus, missing },
@@ -70,6 +71,15 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   };
 }
 
+/** A holder stops one safety margin before the end. */
+function tellEnd({ who, scenario, decided }: Occasion): Words {
+  const margin = Number(scenario.processOptions[who]?.margin ?? scenario.options.margin ?? 0);
+  const { now = 0, validUntil = 0 } = decided(stillValid)?.facts ?? {};
+  return now >= validUntil && now < validUntil + margin
+    ? say`its lease ends within its safety margin of ${lengthText(margin)}`
+    : say`its lease is over`;
+}
+
 function tellClock({ who, event: { at }, world, decided }: Occasion): Words | undefined {
   const { drift = 0, reading = at } = world().processes.find(({ id }) => id === who)?.clock ?? {};
   if (drift < 0) return say`The clock of ${who} runs ${-drift / 10_000} % slow.`;
@@ -88,10 +98,11 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
     plain: say`${who} takes its lease to be over, and stops writing.`,
   };
   if (write === undefined) {
-    const text = say`${who} sees on its own clock that its lease is over. It stops writing.`;
-    return afterPause(at, { ...expiry, text, title: `${who} stops`, focus: NO_MESSAGES });
+    const text = say`${who} sees on its own clock that ${tellEnd(at)}. It stops writing.`;
+    const why = say`By its own clock, ${tellEnd(at)}.`;
+    return afterPause(at, { ...expiry, text, why, title: `${who} stops`, focus: NO_MESSAGES });
   }
-  const text = say`${who} notices too late that its lease is over: <now>its write with token ${write.token} is already under way</now>.`;
+  const text = say`${who} notices too late that ${tellEnd(at)}: <now>its write with token ${write.token} is already under way</now>.`;
   const focus = { ...NO_MESSAGES, also: [{ type: 'Write', from: who }] };
   return afterPause(at, { ...expiry, text, title: 'A late write', weight: 'key', focus });
 }

@@ -152,7 +152,12 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
   if (isAboutLeases(at)) return ofUsualDenial(at, holder, grant.at);
   const status = world().processes.find(({ id }) => id === holder)?.status;
   const now = say`${client} is denied`;
-  const denial = { title: `${client} must wait`, rule: mayGrant, focus };
+  const denial = {
+    title: `${client} must wait`,
+    why: say`The store still keeps the lease for ${holder}.`,
+    rule: mayGrant,
+    focus,
+  };
   if (status === 'up') {
     const role = lastStep('role', past, ({ process }) => process === holder);
     const text = say`<now>${now}</now>. ${holder} no longer uses the lease, but the store still keeps it for ${holder}.`;
@@ -190,6 +195,7 @@ function ofUsualDenial(at: AtStep<LeaseStep>, holder: string, since: number): Te
     plain: say`The store keeps the lease for ${holder}, and ${now}.`,
     assumes: [leaseEnd, stillValid],
     title: `${client} ${hasRenewed ? 'still waits' : 'is denied'}`,
+    why: say`${settled}.`,
     rule: mayGrant,
     weight: hasRenewed ? 'key' : 'turn',
     focus: { ...NO_MESSAGES, also, settled: held, key: 'Deny' },

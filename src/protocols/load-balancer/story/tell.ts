@@ -236,8 +236,11 @@ function tellEjection(at: AtStep<PhaseChange>): Telling {
     const text = say`${opening}. ${areFew ? say`Less than ${panicThreshold} % are closed, so` : 'But'} ${at.who} uses all servers: panic mode.`;
     return { text, title: 'Panic mode' };
   }
-  if (hasLeaders(state))
-    return { text: say`${opening}. ${tellBlastRadius(state, server)}`, title: `${server} is ejected` };
+  const ejected = {
+    title: `${server} is ejected`,
+    why: say`It failed ${failures} of its last ${count(results, 'request')}.`,
+  };
+  if (hasLeaders(state)) return { ...ejected, text: say`${opening}. ${tellBlastRadius(state, server)}` };
   if (!phases.includes('closed'))
     return { text: say`${opening}. Now every server is ejected.`, title: 'All servers are ejected' };
   const before = phases.with(servers.indexOf(server), 'closed');
@@ -248,14 +251,10 @@ function tellEjection(at: AtStep<PhaseChange>): Telling {
     const fault = say`${server} is ejected too`;
     const fail = backendOf(state, server).lastResult === 'timeout' ? 'time out' : 'fail';
     const text = say`With ${listOf(others)} ejected, <now>the load</now> exceeds <settled>the capacity of the rest</settled>. Requests queue up and ${fail}, so <fault>${fault}</fault>.`;
-    return {
-      text,
-      title: fault,
-      weight: 'harm',
-    };
+    return { ...ejected, text, title: fault, weight: 'harm' };
   }
   const rest = overloadOf(phases, at) ?? say`Any new requests go to other servers.`;
-  return { text: say`${opening} and ejects it. ${rest}`, title: `${server} is ejected` };
+  return { ...ejected, text: say`${opening} and ejects it. ${rest}` };
 }
 
 /** A sentence if a steady load exceeds the capacity. A server with a wrong clock has another capacity than its options say. */

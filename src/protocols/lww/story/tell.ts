@@ -93,6 +93,7 @@ function ofDiscard(at: AtStep<Discard>): Telling | undefined {
     ? {
         text: say`${who} keeps ${writeText(winner.detail)} and discards ${lost}.`,
         title: `${who} discards ${lost}`,
+        why: say`It keeps ${writeText(winner.detail)} instead.`,
         focus: { chain: 1, effects: false },
       }
     : ofComparison(at);

@@ -96,7 +96,7 @@ function ofStepDown({ who, event, world, past }: Occasion): Telling | undefined 
   if (event.cause === undefined || past.kind(event.cause) !== 'receive') return undefined;
   if (world().processes.find(({ id }) => id === who)?.snapshotBefore?.value !== 'leader') return undefined;
   const text = say`${who} hears of a higher ballot from ${past.lanes[past.from(event.cause)]}, and stops leading.`;
-  return { text, title: `${who} steps down`, focus: { chain: 1, effects: false } };
+  return { text, title: `${who} steps down`, why: 'It hears of a higher ballot.', focus: { chain: 1, effects: false } };
 }
 
 function ofLead({ who, detail: { ballot }, world, past, decided }: AtStep<{ ballot: Ballot }>): Telling {

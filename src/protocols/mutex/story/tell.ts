@@ -77,7 +77,7 @@ function ofQueued({ who, from, world, decided }: AtArrival<Stamped>): Telling | 
   const first = stateIn(node, world(), who)?.queue[0]?.process ?? from;
   if (decided(grants)?.result !== false || first === from) return undefined;
   const text = say`${first} is first in the coordinator’s queue, so ${from} has to wait.`;
-  return { text, title: `${from} is queued`, rule: grants };
+  return { text, title: `${from} is queued`, why: say`${first} is first in the queue.`, rule: grants };
 }
 
 function ofEarlyReply({ who, from, world }: AtArrival<Stamped>): Telling | undefined {
@@ -108,6 +108,7 @@ function ofDeferral({ who, detail: { to }, event, decided }: AtStep<{ readonly t
   return {
     text: say`${why}: ${who} <fault>defers its reply to ${to}</fault>.`,
     title: `${who} defers`,
+    why: say`${why}.`,
     assumes: [goesFirst],
     despite: [newClock],
     focus: { ...requestsOf([who, to]), missing },

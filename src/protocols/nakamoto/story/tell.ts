@@ -48,6 +48,7 @@ export const tell = narration<typeof messages, typeof steps>({
       ...KEY,
       text: say`${who} rejects block ${detail.block}: ${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
       title: `${who} rejects ${detail.block}`,
+      why: say`${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
       rule: isUnspent,
     }),
     pay: ({ who, detail }) => ({
@@ -56,7 +57,11 @@ export const tell = narration<typeof messages, typeof steps>({
       despite: [publishes, givesUp],
       weight: 'key',
     }),
-    decline: ({ who, detail }) => ({ text: say`${who} ${detail.reason}.`, title: `${who} cannot pay` }),
+    decline: ({ who, detail }) => ({
+      text: say`${who} ${detail.reason}.`,
+      title: `${who} cannot pay`,
+      why: say`${who} ${detail.reason}.`,
+    }),
     reveal: ({ who, detail }) => ({
       text: say`As far as ${who} knows, ${detail.block} puts the secret chain ${count(detail.lead, 'block')} ahead, and the payment has enough confirmations for ${SHOP}. So ${who} publishes the chain.`,
       plain: say`${who} stops mining in secret, and publishes the chain up to ${detail.block}.`,
@@ -69,6 +74,7 @@ export const tell = narration<typeof messages, typeof steps>({
       ...KEY,
       text: say`${who} is ${count(detail.behind, 'block')} behind the public chain that ${who} knows, and gives up the attack.`,
       title: `${who} gives up`,
+      why: say`The secret chain is ${count(detail.behind, 'block')} behind.`,
       rule: givesUp,
     }),
     deliver: ofDelivery,

@@ -215,7 +215,7 @@ function ofPosition({ who, from, payload, world }: AtArrival<Position>): Telling
   const state = stateIn(monitor, world(), who);
   if (state?.primary !== null || state.epoch !== payload.epoch) return undefined;
   const text = say`${from} answers, but ${who} <now>may not promote ${from}</now>. It waits for another server.`;
-  return { text, title: `${from} is not promoted`, weight: 'key', focus: ARRIVAL };
+  return { text, title: `${from} is not promoted`, why: 'Its settings forbid that.', weight: 'key', focus: ARRIVAL };
 }
 
 function ofPromotion({ who, detail, decided }: AtStep<Succession>): Telling {
@@ -265,5 +265,10 @@ function ofDemotion({ who, event, past }: Occasion): Telling | undefined {
   const followed = lastSent('Ack', past, ({ from, payload }) => from === who && payload.epoch < epoch);
   if (led === undefined || led.send < (followed?.send ?? 0)) return undefined;
   const text = say`${who}, the old primary, hears from the primary of epoch ${epoch} and becomes its backup.`;
-  return { text, title: `${who} is a backup`, focus: ARRIVAL };
+  return {
+    text,
+    title: `${who} is a backup`,
+    why: say`It hears from the primary of the newer epoch ${epoch}.`,
+    focus: ARRIVAL,
+  };
 }

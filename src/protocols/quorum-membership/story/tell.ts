@@ -83,6 +83,7 @@ function ofDeclaration({ who, detail, scenario, world, decided }: AtStep<Declara
     assumes: isSpared ? [declaresDead] : [],
     despite: [declaresDead, votesDead, mustObey],
     title: `${dead} is voted out`,
+    why: say`${who} counts ${now} against it.`,
     weight: isMajority ? 'key' : 'harm',
     focus: { ...silenceOf(dead, voters.includes(who) ? [who] : [], world()), counted: votesAgainst(dead, epoch) },
     // The step's last count may be about another node.
@@ -103,6 +104,7 @@ function ofWaiting({ who, event, scenario, world, decided }: Occasion): Telling 
     plain: say`${who} has too few valid acknowledgements left, so it stops working.`,
     assumes: [ackLasts],
     title: `${who} may not work`,
+    why: 'It has no recent answers from a majority.',
     focus: { ...NO_MESSAGES, also: [{ type: 'Heartbeat', from: who }] },
   };
 }

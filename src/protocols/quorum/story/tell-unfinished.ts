@@ -1,7 +1,7 @@
 /** Sentences for a read that meets a write which has not finished. */
 import { say, type Words } from '#say';
 import type { ProcessId, Trace } from '../../../core/sim/define.ts';
-import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
+import { type Entry, entryText, hasSameTag, isNewer, newestOf } from '../algorithm/entry.ts';
 import { type Detail, lastStep } from '../algorithm/messages.ts';
 import { newestBefore, overlappingWrite } from './history.ts';
 
@@ -11,8 +11,8 @@ export function tellOverlap(who: ProcessId, { key, entry: result }: Detail<'read
   if (entry === undefined || isNewer(result, entry)) return undefined;
   const earlier = (['write', 'read'] as const).map((name) => newestBefore(name, who, key, past)?.detail.entry);
   if (!earlier.every((one) => isNewer(entry, one))) return undefined;
-  const write = hasSameTag(result, entry) ? 'that value' : entryText(entry);
-  return say`${entry.writer}’s write of ${write} overlaps this read, so the old and the new value are both allowed.`;
+  const old = hasSameTag(result, entry) ? newestOf(earlier.map((one) => one ?? null)) : result;
+  return say`${entry.writer}’s write overlaps this read, so ${entryText(entry)} and ${old ? entryText(old) : say`an empty result`} are both allowed.`;
 }
 
 /** undefined unless the writer gave up before it began its next operation. */

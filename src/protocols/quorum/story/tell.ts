@@ -76,6 +76,7 @@ export const tell = narration<typeof messages, typeof steps>({
         assumes: QUORUM_RULES,
         plain: say`${who} gives up.`,
         title: `${who} gives up`,
+        why: 'Too few answers have arrived.',
         weight: 'key',
         focus: { chain: 0, effects: false },
       };
@@ -199,6 +200,7 @@ function ofTimeout(at: AtEvent<'timer'>): Telling | undefined {
     plain: say`${wait.plain} It asks again.`,
     despite: QUORUM_RULES,
     title: `${who} has no quorum`,
+    why: wait.text,
     focus: { chain: 0 },
   };
 }

@@ -1,6 +1,14 @@
 /** Questions about a cluster and its past, which sentences, work and figures share. */
 import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import type { Cluster, Groups } from '../../common/leader.ts';
 import { hasEntry } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
@@ -30,6 +38,19 @@ export function clusterOf(world: World): Cluster {
 /** The recent steps by which servers took this role, oldest first. */
 export function rolesTaken(role: 'candidate' | 'leader', trace: Trace) {
   return stepsIn('role', trace, RECENT).filter(({ detail }) => detail.role === role);
+}
+
+/** The candidates of the latest instant in which one stood, if they are so many that none can get a majority. */
+export function tiedCandidates(trace: Trace, voters: number): readonly ProcessId[] {
+  const stood = rolesTaken('candidate', trace);
+  const last = stood.at(-1);
+  const tied = stood.filter(({ at, detail }) => at === last?.at && detail.term === last.detail.term);
+  return tied.length > 1 && 2 * (voters - tied.length + 1) <= voters ? tied.map(({ process }) => process) : [];
+}
+
+/** Whether the process has restarted after this event. */
+export function hasRestarted(trace: Trace, process: ProcessId, event: EventId): boolean {
+  return eventsOfKind(trace, 'restart').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
 }
 
 /** By the latest commits in the trace, because a new leader may not know yet what is committed. */

@@ -10,6 +10,7 @@ import type {
   Trace,
   World,
 } from '../../../core/sim/define.ts';
+import { isCut } from '../../../core/sim/define.ts';
 import type { Sentence } from '../../../core/sim/protocol/telling.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { tellNoLeader, workingLeader } from '../../common/leader.ts';
@@ -93,10 +94,28 @@ function tellHarm(world: World, run: EndedRun): (Sentence & Pick<OutcomeTelling,
       plain: strings.readOutdated(stale.client, stale.key),
     };
   const deposed = deposedLeaders(trace);
-  if (deposed >= MANY_DEPOSED)
-    return { text: strings.endsUnstable(deposed), assumes: ELECTION_RULES, plain: strings.wasDeposed(deposed) };
+  if (deposed >= MANY_DEPOSED) {
+    const plain = strings.wasDeposed(deposed);
+    const deaf = deafCandidate(world, trace);
+    const text = deaf ? joined([reasons.isDeaf(deaf), plain, reasons.preVotePrevents]) : strings.endsUnstable(deposed);
+    return { text, assumes: ELECTION_RULES, plain };
+  }
   // The leader's next snapshot refills an empty disk.
   return hasWipe(scenario.faults) && scenario.options.snapshotEvery ? undefined : tellStranded(world, trace);
+}
+
+/** A server that has stood again and again since it last heard another, and whose requests for votes arrive. */
+function deafCandidate(world: World, trace: Trace): ProcessId | undefined {
+  const { servers } = clusterOf(world);
+  return servers.find((id) => {
+    const others = servers.filter((other) => other !== id);
+    const stood = stepsIn('role', trace, { process: id, latest: MANY_DEPOSED });
+    return (
+      others.every((other) => isCut(world, other, id)) &&
+      others.some((other) => !isCut(world, id, other)) &&
+      stood.filter(({ detail }) => detail.role === 'candidate').length === MANY_DEPOSED
+    );
+  });
 }
 
 /** A follower has rightly refused entries, and the leader has not stepped back. */

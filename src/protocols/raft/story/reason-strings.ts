@@ -1,5 +1,6 @@
 /** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
 import { say } from '#say';
+import { listOf } from '../../../core/base/words.ts';
 
 export const asksInVain = (process: string) => say`${process} times out and asks whether it would be elected.`;
 
@@ -60,3 +61,18 @@ export const onlyLeaderWrites = (leader: string, client: string) =>
 export const stillLeadsTerm = (process: string, leader: string, term: number) =>
   say`${process} cannot hear the new leader ${leader}. It still thinks that it leads term ${term}.`;
 export const commitsNothing = 'Without a majority it can commit nothing new.';
+
+export const joinsTerm = (process: string, leader: string, term: number) =>
+  say`After its restart, ${process} hears from the new leader ${leader}, and joins term ${term} as a follower.`;
+export const titleJoins = (process: string, term: number) => `${process} joins term ${term}`;
+export const refusedForLog = (voters: readonly string[], count: number, index: number, term: number) =>
+  say`Its log lacks entry ${index} of term ${term}, so ${listOf(voters)} ${count === 1 ? 'refuses' : 'refuse'} to vote for it.`;
+export const cannotWin = (process: string, term: number) => say`${process} cannot win term ${term}.`;
+export const voteIsSplit = (count: number, term: number) =>
+  say`There is no leader: ${count} servers timed out at the same instant, and split the vote of term ${term}.`;
+export const isDeaf = (process: string) =>
+  say`${process} is heard but hears no other server, so it keeps starting elections.`;
+export const hearsNewerTerm = (term: number) => say`It hears of the newer term ${term}.`;
+export const isRemoved = 'It has been removed from the cluster.';
+export const hearsNoMajority = 'No majority has answered it for an election timeout.';
+export const entriesConflict = 'They conflict with the leader’s log.';

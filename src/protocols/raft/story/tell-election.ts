@@ -1,6 +1,7 @@
 /** The sentences about candidates and votes. */
 
 import { fromTrace, type Words } from '#say';
+import { areDown } from '#strings/work.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -33,8 +34,8 @@ import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
-import { needsMajority } from './assumed.ts';
-import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import { ELECTION_RULES, needsMajority } from './assumed.ts';
+import { clusterOf, RECENT, rolesTaken, serverIn, tiedCandidates } from './cluster.ts';
 import * as reasons from './reason-strings.ts';
 
 export const NO_CHAIN = { chain: 0, effects: false };
@@ -69,7 +70,12 @@ function tellPreCandidate(at: Occasion): Telling {
   const minority = needsMajority(state, 'votes') ? minorityOf(at) : undefined;
   // While others can elect a leader, the point is that asking deposes nobody.
   if (minority && withStatus(world(), 'up', scenario.processes).every((id) => lackOfMajority(clusterOf(world()), id)))
-    return { text: joined([reasons.asksInVain(who), minority]), title: strings.titleCannotWin, weight: 'key' };
+    return {
+      text: joined([reasons.asksInVain(who), minority]),
+      title: strings.titleCannotWin(who),
+      why: minority,
+      weight: 'key',
+    };
   return { text: strings.asksForPreVotes(who, state.term), title: strings.titleAsksFirst(who), weight: 'key' };
 }
 
@@ -93,7 +99,13 @@ function tellCandidate(at: Occasion, reason: Reason | undefined): Telling {
   if (minority !== undefined) {
     // Among several faults, or in a run about reads, this is only a side effect.
     const weight = scenario.faults.length === 1 && self.options.reads === 'log' ? 'harm' : 'turn';
-    return { ...asks, text: joined([strings.stands(who, term), minority]), title: strings.titleCannotWin, weight };
+    return {
+      ...asks,
+      text: joined([strings.stands(who, term), minority]),
+      title: strings.titleCannotWin(who),
+      why: minority,
+      weight,
+    };
   }
   const { needed } = votesOf(state);
   if (needed > voterCount(state)) return { ...asks, text: strings.stands(who, term) };
@@ -137,23 +149,18 @@ function tellSilentLeader(
     : { text: reasons.missesCutLeader(who, leader, term) };
 }
 
-/** In the term before, a candidate has reached a majority that has voted, but not all for it. */
-function ofSplit({ who, past, scenario }: Occasion, term: number, needed: number): Telling | undefined {
+/** Too many candidates stand at once. Or in the term before, one has reached a majority that has voted, but not all for it. */
+function ofSplit({ who, past, scenario, world }: Occasion, term: number, needed: number): Telling | undefined {
+  const weight = scenario.faults.every(({ kind }) => kind === 'trigger') ? 'harm' : 'turn';
+  const tied = tiedCandidates(past, voterCount(serverIn(world(), who)));
+  if (tied.length > 0 && needsMajority(serverIn(world(), who), 'votes'))
+    return { text: strings.timeOutAtOnce(tied, term), title: strings.titleSplit(term), weight, focus: NO_CHAIN };
   const { votes, counts } = tally(past, term - 1);
   const hasWinner = rolesTaken('leader', past).some(({ detail }) => detail.term === term - 1);
   if (hasWinner || votes.size < needed || Math.max(...counts) >= needed) return undefined;
   const rivals = contestedBy(past, term - 1, votes, needed);
   if (rivals < 2) return undefined;
-  const weight = scenario.faults.every(({ kind }) => kind === 'trigger') ? 'harm' : 'turn';
-  const title = strings.titleSplit(term - 1);
-  const all = scenario.processes.length;
-  const stoodAtOnce = (inTerm: number) => {
-    const candidates = rolesTaken('candidate', past).filter(({ detail }) => detail.term === inTerm);
-    return candidates.length === all && candidates[0]?.at === candidates.at(-1)?.at;
-  };
-  return stoodAtOnce(term - 1) && stoodAtOnce(term)
-    ? { text: strings.splitsAgain(all, term), title, weight, focus: NO_CHAIN }
-    : { text: strings.splitVote(rivals, term - 1, who, term), title, weight };
+  return { text: strings.splitVote(rivals, term - 1, who, term), title: strings.titleSplit(term - 1), weight };
 }
 
 /** The number of candidates with votes among `needed` voters that one request reached. A cut-off one takes no vote. */
@@ -247,5 +254,39 @@ export function ofVote({ who, from, world, scenario, decided }: AtArrival<Reques
     rule: hasEnoughVotes,
     weight: scenario.faults.length === 0 ? 'turn' : 'detail',
     focus: { chain: 2 },
+  };
+}
+
+/** The refusal after which too few running voters are left, if some have refused because of the candidate's log. */
+export function ofLostElection(at: AtArrival<RequestVoteReply>): Telling | undefined {
+  const { who, from, payload, past, world, decided } = at;
+  const [stood] = stepsIn('role', past, { process: who, latest: 1 });
+  if (stood?.detail.role !== 'candidate' || stood.detail.term !== payload.term) return undefined;
+  const { term } = payload;
+  const where = (reply: RequestVoteReply | undefined) => reply?.granted === false && reply.term === term;
+  const refusals = receivedSince(past, who, 'RequestVoteReply', stood.at).filter(({ id }) =>
+    where(payloadAt('RequestVoteReply', past, id)),
+  );
+  const state = serverIn(world(), who);
+  const { voters, old } = configurationOf(state);
+  const down = withStatus(world(), 'crashed', voters).filter((id) => tally(past, term).votes.get(id) !== who);
+  const isOut = (id: ProcessId, among: typeof refusals) => down.includes(id) || among.some((one) => one.from === id);
+  const left = voters.filter((id) => !isOut(id, refusals)).length;
+  if (old || left !== votesOf(state).needed - 1 || isOut(from, refusals.slice(0, -1))) return undefined;
+  const byLog = refusals.flatMap((one) => {
+    const decision = decided(isUpToDate, past.cause(one.id));
+    return decision?.result === false ? { ...decision.facts, voter: one.from } : [];
+  });
+  const [first] = byLog;
+  if (first === undefined) return undefined;
+  const refusers = [...new Set(byLog.map(({ voter }) => voter))].sort();
+  const why = reasons.refusedForLog(refusers, refusers.length, first.myLastIndex, first.myLastTerm);
+  return {
+    text: joined([reasons.cannotWin(who, term), why, down.length > 0 && areDown(down, down.length)]),
+    title: strings.titleCannotWin(who),
+    why,
+    assumes: ELECTION_RULES,
+    weight: 'key',
+    focus: { ...NO_CHAIN, counted: { type: 'RequestVoteReply', where } },
   };
 }

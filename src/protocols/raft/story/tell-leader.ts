@@ -27,7 +27,7 @@ import { ELECTION_RULES } from './assumed.ts';
 import { clusterOf, lostEntry, rolesTaken, serverIn } from './cluster.ts';
 import * as reasons from './reason-strings.ts';
 import { NO_CHAIN } from './tell-election.ts';
-import { firstCommit, LAST_MESSAGE, tellHarmless } from './tell-log.ts';
+import { firstCommit, LAST_MESSAGE, tellHarmless, tellJoining } from './tell-log.ts';
 
 export function ofLeader({ who, world, past }: Occasion): Telling {
   const state = serverIn(world(), who);
@@ -119,7 +119,7 @@ export function ofOldLeader(at: AtEvent<'timer'>): Telling | undefined {
   );
 }
 
-/** A follower is news at the start, and if it was the leader. */
+/** A follower is news at the start, after a restart, and if it was the leader. */
 export function ofFollower(at: Occasion): Telling | undefined {
   const { who, event, past, world } = at;
   if (event.at === 0) {
@@ -127,9 +127,19 @@ export function ofFollower(at: Occasion): Telling | undefined {
     return length > 1 ? { text: strings.waitForLeader(length), title: strings.titleNoLeader } : undefined;
   }
   const [before, now] = stepsIn('role', past, { process: who, latest: 2 }).map(({ detail }) => detail);
-  if (before?.role !== 'leader' || now === undefined || before.term >= now.term) return undefined;
+  if (before === undefined || now === undefined || before.term >= now.term) return undefined;
+  if (before.role !== 'leader') {
+    const text = tellJoining(at);
+    return text ? { text, title: reasons.titleJoins(who, now.term), weight: 'key', focus: LAST_MESSAGE } : undefined;
+  }
   const deposed = ofNewerTerm(at, before.term, now.term);
-  return { ...deposed, title: strings.titleStepsDown(who), rule: isLaterTerm, weight: 'key' };
+  return {
+    ...deposed,
+    title: strings.titleStepsDown(who),
+    why: reasons.hearsNewerTerm(now.term),
+    rule: isLaterTerm,
+    weight: 'key',
+  };
 }
 
 function ofNewerTerm(at: Occasion, old: number, term: number): Telling {
@@ -187,6 +197,7 @@ export function ofDeposedLog(at: AtStep<{ readonly from: number }>): Telling | u
       tellHarmless(at),
     ]),
     title: strings.titleStepsDown(who),
+    why: reasons.hearsNewerTerm(now.detail.term),
     weight: 'key',
     focus: LAST_MESSAGE,
   };

@@ -38,7 +38,8 @@ import { keepsLog, type RaftContext } from '../algorithm/state.ts';
 import { noOp } from '../figures/log-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, needsMajority } from './assumed.ts';
-import { committedIndex, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import { committedIndex, hasRestarted, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import * as reasons from './reason-strings.ts';
 import { tellSlowMajority } from './slow-server.ts';
 import { minorityOf, NO_CHAIN } from './tell-election.ts';
 import { ofConfiguration, ofRefusedChange } from './tell-membership.ts';
@@ -100,7 +101,8 @@ export function ofAppend(at: AtStep<Entered>): Telling | undefined {
   );
   return {
     text: joined([strings.cannotCommit(who, value), isHeard ? strings.hearsNobody : minority]),
-    title: strings.titleCannotCommit,
+    title: strings.titleCannotCommit(who),
+    why: minority,
     weight: scenario.faults.some(({ kind }) => kind === 'crash') ? 'turn' : 'key',
     focus,
   };
@@ -123,14 +125,32 @@ function ofFollowerAppend(at: AtStep<Entered>, { entries, prevIndex, commit }: A
     };
   }
   const first = index + 1 - past.steps('append', arrival).length;
-  const isBehind = index < commit || first < Math.min(index, commit);
-  if (index !== prevIndex + entries.length || !isBehind || past.steps('truncate', arrival).length > 0) return undefined;
+  if (index !== prevIndex + entries.length || first > commit || past.steps('truncate', arrival).length > 0)
+    return undefined;
+  const isBack = hasRestarted(
+    past,
+    who,
+    stepsIn('append', past, { process: who, events: arrival, latest: 1 })[0]?.id ?? 0,
+  );
+  if (!isBack && first === commit) return undefined;
+  const gets = first < index ? strings.getsMissed(who, first, index) : strings.getsMissedEntry(who, index);
+  const isFirstLeader = rolesTaken('leader', past).length === 1 && past.steps('install').length === 0;
   return {
-    text: index < commit ? strings.getsSome(who, index, commit) : strings.getsMissed(who, first, index),
+    text: joined([tellJoining(at), index < commit ? strings.getsSome(who, index, commit) : gets]),
     title: strings.titleCatchesUp(who),
-    weight: rolesTaken('leader', past).length === 1 && past.steps('install').length === 0 ? 'key' : 'turn',
+    weight: isBack || isFirstLeader ? 'key' : 'turn',
     focus: { ...NO_CHAIN, sends: [past.cause(arrival)] },
   };
+}
+
+/** If the message at hand brings a server the term of a leader that was elected before the server's restart. */
+export function tellJoining({ who, past, event }: Occasion): Words | undefined {
+  const arrival = past.cause(event.id);
+  if (arrival < 0 || !['AppendEntries', 'InstallSnapshot'].includes(past.word(arrival))) return undefined;
+  const [before, now] = stepsIn('role', past, { process: who, latest: 2 });
+  if (!before || !now || now.id < arrival || before.detail.term >= now.detail.term) return undefined;
+  const won = rolesTaken('leader', past).findLast(({ detail }) => detail.term === now.detail.term);
+  return won && hasRestarted(past, who, won.id) ? reasons.joinsTerm(who, won.process, won.detail.term) : undefined;
 }
 
 export function ofTruncation(at: AtStep<{ readonly from: number }>): Telling | undefined {
@@ -146,7 +166,7 @@ export function ofTruncation(at: AtStep<{ readonly from: number }>): Telling | u
     return { text, title, weight: 'harm', focus: { ...NO_CHAIN, notes } };
   }
   const text = joined([strings.followerTruncates(who, from), tellHarmless(at)]);
-  return { text, title, weight: 'key', focus: LAST_MESSAGE };
+  return { text, title, why: reasons.entriesConflict, weight: 'key', focus: LAST_MESSAGE };
 }
 
 /** A follower deletes no committed entry (§5.4.3). The proof does not cover lost disks, nor every initial state. */

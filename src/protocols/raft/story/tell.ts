@@ -17,7 +17,15 @@ import * as strings from '../strings.ts';
 import { serverIn } from './cluster.ts';
 import * as reasons from './reason-strings.ts';
 import { ofAnswer, ofRetry } from './tell-client.ts';
-import { ofCandidate, ofLastVote, ofPreCandidate, ofRefusal, ofSecondVote, ofVote } from './tell-election.ts';
+import {
+  ofCandidate,
+  ofLastVote,
+  ofLostElection,
+  ofPreCandidate,
+  ofRefusal,
+  ofSecondVote,
+  ofVote,
+} from './tell-election.ts';
 import { ofDeposedLog, ofFollower, ofHeartbeat, ofLeader, ofOldLeader } from './tell-leader.ts';
 import { ofAppend, ofCommit, ofLostLog, ofOldEntry, ofTruncation } from './tell-log.ts';
 import { ofRefusedTransfer } from './tell-membership.ts';
@@ -56,7 +64,7 @@ export const tell = narration<typeof messages, typeof steps>({
     'give-up': ofRetry,
   },
   arrivals: {
-    RequestVoteReply: ofVote,
+    RequestVoteReply: (at) => (at.payload.granted ? undefined : ofLostElection(at)) ?? ofVote(at),
     AppendEntriesReply: (at) => (at.payload.success ? ofOldEntry(at) : ofLostLog(at, [at.from])),
   },
   events: {
@@ -80,7 +88,7 @@ function aboutLog({ scenario }: Occasion, telling: Telling | undefined): Telling
 
 function ofStepDown({ who, detail, event, world }: AtStep<{ readonly reason: string }>): Telling {
   const { commitIndex, self } = serverIn(world(), who);
-  const why = detail.reason === 'removed' ? strings.retires(who) : strings.losesMajority(who);
+  const clause = detail.reason === 'removed' ? strings.retires(who) : strings.losesMajority(who);
   const counted = {
     type: 'AppendEntriesReply',
     from: inReach(world(), who, self.peers),
@@ -88,8 +96,9 @@ function ofStepDown({ who, detail, event, world }: AtStep<{ readonly reason: str
     where: (reply: AppendEntriesReply) => reply.match >= commitIndex,
   };
   return {
-    text: joined([say`${why}.`, strings.othersMayElect]),
+    text: joined([say`${clause}.`, strings.othersMayElect]),
     title: strings.titleStepsDown(who),
+    why: detail.reason === 'removed' ? reasons.isRemoved : reasons.hearsNoMajority,
     weight: 'key',
     focus: { chain: 0, effects: false, counted },
   };

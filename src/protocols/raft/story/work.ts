@@ -1,6 +1,6 @@
 /** What a Raft cluster is for, how well it did, and what its processes wait for. */
 
-import { say } from '#say';
+import { say, type Words } from '#say';
 import { lastLeader, nobody, waitsForAnswer } from '#strings/common-cluster.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
@@ -39,9 +39,9 @@ import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
-import { clusterOf, groupsIn, serverIn } from './cluster.ts';
+import { clusterOf, groupsIn, rolesTaken, serverIn, tiedCandidates } from './cluster.ts';
 import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite, readsAskMajority } from './outcome.ts';
-import { leaseHasEnded } from './reason-strings.ts';
+import * as reasons from './reason-strings.ts';
 import { refusalReason } from './tell-membership.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -63,7 +63,20 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
           }
         : job,
   );
-  return [...operationWork(run, jobs), leader];
+  return [
+    ...operationWork(run, jobs),
+    { ...leader, tell: (tally) => (tally.waiting > 0 && tellTie(world, run)) || leader.tell(tally) },
+  ];
+}
+
+/** If no server leads, and the newest term began with too many candidates at once. */
+function tellTie(world: World, { trace, scenario }: RunSoFar): Words | undefined {
+  const { servers } = clusterOf(world);
+  const newest = serverIn(world, servers[0] ?? '');
+  const { length } = tiedCandidates(trace, voterCount(newest));
+  const isOpen = rolesTaken('candidate', trace).at(-1)?.detail.term === newest.term && scenario.rules === undefined;
+  const isLed = servers.some((id) => roleIn(world, id) === 'leader');
+  return length > 0 && isOpen && !isLed ? reasons.voteIsSplit(length, newest.term) : undefined;
 }
 
 /** Counting stale reads takes quadratic time. */
@@ -102,7 +115,7 @@ export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait 
   const old = oldLeaderOf(clusterOf(world), process);
   const asksNobody = currentOperation(world, process)?.op === 'read' && !readsAskMajority(run.scenario);
   if (old && asksNobody && serverIn(world, old.via).reads.some(({ from }) => from === process))
-    return { ...old, text: leaseHasEnded(old.via) };
+    return { ...old, text: reasons.leaseHasEnded(old.via) };
   return old && !asksNobody && needsMajority(serverIn(world, old.via), 'copies')
     ? old
     : waitInCluster(process, world, run);

@@ -1,8 +1,9 @@
 /** Tells whether the server works on requests that somebody still waits for. */
 import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Telling, type World } from '../../../core/sim/define.ts';
-import { lastStep, type messages, type steps } from '../algorithm/messages.ts';
+import { type AtStep, narration, type Occasion, type Telling, type World } from '../../../core/sim/define.ts';
+import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
+import { options } from '../algorithm/options.ts';
 import { hasRoom } from '../algorithm/port.ts';
 import { surgeOf } from '../algorithm/sender.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
@@ -13,7 +14,7 @@ const EVERY = 25;
 const RECENT = 250_000;
 
 export const tell = narration<typeof messages, typeof steps>({
-  steps: { serve: (at) => (at.detail.served % EVERY === 0 ? ofLoad(at) : undefined) },
+  steps: { arrive: ofFirstOfSurge, serve: (at) => (at.detail.served % EVERY === 0 ? ofLoad(at) : undefined) },
 });
 
 function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number }>): Telling | undefined {
@@ -36,7 +37,7 @@ function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number
       text,
     };
   }
-  if (isSurging) return ofSurge(world());
+  if (isSurging) return { ...ofSurge(world()), weight: 'detail' };
   if (lastStep('retry', past) ?? lastStep('give-up', past)) {
     // Sentences are far apart under a light load, so the recovery may lie well before this one.
     const last = lastStep('late', past);
@@ -57,10 +58,17 @@ function ofOverload(world: World, retries: number, drops: number): Telling {
   return { title: 'No reply in time', text, weight: 'key' };
 }
 
-/** The surge has begun some time ago. A drifting clock hides when. */
+function ofFirstOfSurge({ event, scenario, past, world }: Occasion): Telling | undefined {
+  const [start] = [scenario.options.surge ?? options.surge.fallback].flat().map(Number);
+  const isFirst =
+    start !== undefined && event.at > start && (stepsIn('arrive', past, { latest: 2 }).at(-2)?.at ?? 0) <= start;
+  return isFirst && surgePhase(world(), 0) === 'on' ? { ...ofSurge(world()), weight: 'key' } : undefined;
+}
+
+/** A drifting clock hides when the surge began. */
 function ofSurge(world: World): Telling {
   const isTrueTime = world.processes.every(({ clock }) => clock.monotonic === world.at);
   const state = isTrueTime ? say`began at ${timeText(surgeOf(world)[0])}` : 'is under way';
   const text = say`A <now>surge of requests</now> ${state}. The server can answer only ${capacityOf(world)} per second; any more must wait in its queue.`;
-  return { title: 'During the surge', text };
+  return { title: 'A surge of requests', text };
 }

@@ -53,17 +53,19 @@ function ofFallback(at: AtChange): Telling {
 
 function ofLoss(at: AtChange): Telling {
   const { who, detail } = at;
-  const text = say`${causeOf(at)}. ${who} now has no route.`;
+  const why = say`${causeOf(at)}.`;
+  const text = say`${why} ${who} now has no route.`;
   if (detail.reason === 'infinity') return { text, title: `${who} reaches infinity`, weight: 'key', rule: isReachable };
   const title = `${who} has no route`;
-  if (detail.reason !== 'silence') return { text, title };
+  if (detail.reason !== 'silence') return { text, title, why };
   const rejected = lastRejection(at);
-  if (rejected === undefined) return { text, title, weight: 'key' };
+  if (rejected === undefined) return { text, title, why, weight: 'key' };
   return {
     text: say`${causeOf(at)}. It has rejected the path ${pathText(rejected.payload.path)} of ${rejected.from}, because it is on that path itself. It now has no route.`,
     plain: text,
     assumes: [acceptsPath],
     title,
+    why,
     weight: 'key',
     focus: { missing: { type: 'Update', from: detail.neighbor, words: 'no update' }, sends: [rejected.send] },
   };

@@ -39,6 +39,7 @@ function ofRejection({ who, detail: { neighbor, path }, past }: AtStep<Rejection
   return {
     text: say`${neighbor} announces the path ${pathText(path)}. ${who} finds itself on that path, and rejects it.`,
     title: `${who} rejects a path`,
+    why: 'It is on that path itself.',
     rule: acceptsPath,
     focus: { chain: 1 },
   };

@@ -21,7 +21,12 @@ function ofPong({ who, from, payload, decided }: AtArrival<Ping>): Telling {
   const pong = { title: `${who} gets a pong`, weight: 'key', rule: pongCounts } as const;
   if (decided(pongCounts)?.result)
     return { ...pong, text: say`${who} <now>${now}</now>, so its ping has reached ${from}.` };
-  return { ...pong, text: say`${who} <now>${now}</now>, but no longer waits for it.`, title: `${who} ignores a pong` };
+  return {
+    ...pong,
+    text: say`${who} <now>${now}</now>, but no longer waits for it.`,
+    title: `${who} ignores a pong`,
+    why: 'It no longer waits for it.',
+  };
 }
 
 /** Tell what does not happen too: that is the first consequence of most faults. */

@@ -43,6 +43,7 @@ export const tell = narration<typeof messages, typeof steps>({
     'cannot-afford': ({ who, detail }) => ({
       text: say`${steps['cannot-afford'](who, detail)}.`,
       title: `${who} cannot pay`,
+      why: 'Its balance is too low.',
     }),
   },
   arrivals: {

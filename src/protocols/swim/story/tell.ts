@@ -146,7 +146,7 @@ function ofLeaving({ who, detail, scenario, past }: AtStep<Pick<Change, 'from'>>
   );
   const fault = say`it leaves the group`;
   const text = say`${who} ${wasPaused ? 'was only paused' : 'is running'}, but hears from ${detail.from} that it was declared dead. Unlike a suspicion, that is final, so <fault>${fault}</fault>.`;
-  return { text, title: `${who} leaves`, weight: 'harm', focus: ARRIVAL };
+  return { text, title: `${who} leaves`, why: 'It hears that it was declared dead.', weight: 'harm', focus: ARRIVAL };
 }
 
 /** The truth about a silent node, which the others cannot see. */

@@ -47,6 +47,7 @@ function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling
   return {
     text,
     title: `${who} aborts`,
+    why: say`${peer} forgot the connection in a crash, and resets it.`,
     weight: 'harm',
     despite: [quietTime],
     focus: { chain: 3 },
@@ -62,6 +63,7 @@ function ofPlainAbort({ who, detail }: WithReason): Telling {
   return {
     text: say`${who} ${cause}, so it aborts the connection.`,
     title: `${who} aborts`,
+    why: say`It ${cause}.`,
     weight: 'harm',
     despite: [acknowledgesSyn, resetCounts, quietTime],
     focus: LAST,
@@ -72,7 +74,14 @@ export function ofQuiet({ who, detail }: WithReason): Telling | undefined {
   if (detail.reason !== 'quiet') return undefined;
   const text = say`${who} ignores a segment. After a restart or an abort, it stays quiet for two segment lifetimes.`;
   const plain = say`${who} ignores a segment. It is still quiet after a restart or an abort.`;
-  return { text, title: `${who} stays quiet`, assumes: [quietTime], plain, focus: LAST };
+  return {
+    text,
+    title: `${who} stays quiet`,
+    why: 'It has restarted or aborted less than two segment lifetimes ago.',
+    assumes: [quietTime],
+    plain,
+    focus: LAST,
+  };
 }
 
 export function tellDuplicates(duplicates: number | undefined, noun: string): Words {

@@ -249,7 +249,7 @@ function ofClosedWindow({ who, from, payload, world, past, departed }: AtArrival
   const end = payload.window === 0 ? stateIn(tcpProcess, world(), who) : undefined;
   if (end === undefined || end.send.edge > end.send.una || end.send.una > end.total) return undefined;
   if (departed(obeysWindow, who)) return undefined;
-  const stop = { title: `${who} must stop`, rule: usableWindow };
+  const stop = { title: `${who} must stop`, why: say`An ack of ${from} reports room 0.`, rule: usableWindow };
   if (stateIn(tcpProcess, world(), from)?.receive.unread.length !== end.settings.buffer)
     return { ...stop, text: say`An ack of ${from} reports room 0, so ${who} must not send.`, focus: LAST };
   const text = say`${from} reads too slowly, so <fault>its buffer is full</fault>. Its ack <now>reports room 0</now>, and ${who} must stop sending.`;

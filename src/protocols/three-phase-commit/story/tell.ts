@@ -184,7 +184,7 @@ function ofDatabase(at: AtStep<Decision>): Telling {
   if (at.decided(decidesAlone)?.departs) {
     const text = say`${who} times out and asks nobody. It has ${outcome === 'commit' ? 'a' : 'no'} precommit, so it ${outcome}s.`;
     const plain = say`${who} times out, asks nobody, and ${outcome}s.`;
-    return { text, plain, title, weight: 'key', rule: decidesAlone };
+    return { text, plain, title, why: 'It times out and asks nobody.', weight: 'key', rule: decidesAlone };
   }
   const state = stateIn(participant, at.world(), who);
   if (state?.txn !== txn || state.leader !== who) {
@@ -208,6 +208,7 @@ function ofDatabase(at: AtStep<Decision>): Telling {
     assumes: [mayCommit],
     plain: say`${who}, the new coordinator, ${outcome}s.`,
     title,
+    why: say`It is the new coordinator, and ${now}.`,
     weight: 'key',
     rule: mayCommit,
     focus: { chain: 0, counted: about('State', txn), notes },

@@ -39,6 +39,7 @@ export function ofStop({ who, event, detail: { far }, world }: AtStep<Stop>): Te
     assumes: [isTooFar],
     plain: joined([measured, say`${who} ${fault}.`]),
     title: `${who} stops`,
+    why: 'Its clock is too far from those of the others.',
     weight: 'key',
     focus: { chain: 2 },
     rule: mustStop,
@@ -50,9 +51,7 @@ export function ofUnconfirmed({ who, event, world, decided }: Occasion): Telling
   if (!decided(isTooFar)?.result || decided(mustStop)?.result !== false) return undefined;
   const state = stateIn(truetimeServer, world(), who);
   if (state === undefined || clockError(event) <= state.options.epsilon) return undefined;
-  const stopped = stoppedIn(world());
-  const { length } = inReach(world(), who, state.peers).filter((id) => !stopped.includes(id));
-  const needed = Math.ceil((state.peers.length + 1) / 2);
+  const { length, needed } = witnessesOf(world(), who, state.peers);
   if (length === 0 || length >= needed) return undefined;
   const plain = say`${who} finds its clock too far from ${count(state.far.length, 'other clock')}, but <fault>does not stop</fault>.`;
   return {
@@ -60,9 +59,27 @@ export function ofUnconfirmed({ who, event, world, decided }: Occasion): Telling
     assumes: [mustStop],
     plain,
     title: `${who} does not stop`,
+    why: 'Too few servers can confirm that its clock is the wrong one.',
     weight: 'key',
     rule: mustStop,
   };
+}
+
+/** The servers that go on with a faulty clock, and whose check cannot stop them. */
+export function uncheckedIn(world: World): readonly ProcessId[] {
+  return world.processes.flatMap(({ id, status, clock }) => {
+    const state = status === 'up' ? stateIn(truetimeServer, world, id) : undefined;
+    if (!state || state.hasStopped || Math.abs(clock.reading - world.at) <= state.options.epsilon) return [];
+    const { length, needed } = witnessesOf(world, id, state.peers);
+    return length < needed ? id : [];
+  });
+}
+
+/** How many peers can answer its probes, and how many must find its clock wrong. */
+function witnessesOf(world: World, id: ProcessId, peers: readonly ProcessId[]) {
+  const stopped = stoppedIn(world);
+  const { length } = inReach(world, id, peers).filter((peer) => !stopped.includes(peer));
+  return { length, needed: Math.ceil((peers.length + 1) / 2) };
 }
 
 function clockError({ clock, at }: Occasion['event']): number {

@@ -21,7 +21,7 @@ import { truetimeServer } from '../algorithm/machine.ts';
 import { lastStep, ownerOf } from '../algorithm/messages.ts';
 import { hasPassed } from '../algorithm/state.ts';
 import { lostWrite } from './outcome.ts';
-import { stoppedIn } from './stops.ts';
+import { stoppedIn, uncheckedIn } from './stops.ts';
 import { committedWrites, misordered, wholeMs } from './writes.ts';
 
 export function measures(world: World, run: RunSoFar): readonly RunResult[] {
@@ -35,7 +35,14 @@ export function measures(world: World, run: RunSoFar): readonly RunResult[] {
     ...[...latest].map(([label, timestamp]) => ({ name: `The timestamp of ${label}`, text: `${wholeMs(timestamp)}` })),
     ...(wait === undefined ? [] : [timeMeasure('commit-wait', 'The mean commit wait', wait)]),
     ...(run.scenario.options.offsetCheck
-      ? [harmMeasure('stopped-servers', 'The number of servers that have stopped themselves', stoppedIn(world).length)]
+      ? [
+          harmMeasure(
+            'unchecked-clocks',
+            'The number of faulty clocks that the check cannot stop',
+            uncheckedIn(world).length,
+          ),
+          harmMeasure('stopped-servers', 'The number of servers that have stopped themselves', stoppedIn(world).length),
+        ]
       : []),
   ];
 }

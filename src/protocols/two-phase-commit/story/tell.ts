@@ -112,7 +112,14 @@ function ofWrongAnswer({ event, who, detail: { txn, outcome }, past, decided }: 
   const send = past.cause(answer.id);
   if (!(decided(coordinatorAnswer, send) ?? decided(peerAnswer, send))?.departs) return undefined;
   const text = say`${answer.from} has answered “${outcome}”, so ${who} ${outcome}s transaction ${txn}.`;
-  return { text, title: `${who} ${outcome}s`, weight: 'key', despite: ANSWERS, focus: { chain: 2 } };
+  return {
+    text,
+    title: `${who} ${outcome}s`,
+    why: say`${answer.from} has answered “${outcome}”.`,
+    weight: 'key',
+    despite: ANSWERS,
+    focus: { chain: 2 },
+  };
 }
 
 /** The coordinator commits without a yes from every database. */

@@ -17,11 +17,11 @@ export function ofWatch({ who, event, detail: { node, own, orphan }, past }: AtS
   const sleep = { rule: hasLock, focus: { chain: 0 } };
   if (before?.own === own) {
     const text = say`${who} checks the queue, but ${own} is still not the lowest. ${who} <now>${now}</now> and sleeps again.`;
-    return { ...sleep, text, title: `${who} sleeps again` };
+    return { ...sleep, text, title: `${who} sleeps again`, why: say`Its node ${own} is still not the lowest.` };
   }
   if (orphan !== null && own !== null) return ofOrphan(who, orphan, own);
   const text = say`${who} gets ${own}, which is not the lowest. ${who} <now>${now}</now> and sleeps until that node is deleted.`;
-  return { ...sleep, text, title: `${who} waits` };
+  return { ...sleep, text, title: `${who} waits`, why: say`Its node ${own} is not the lowest.` };
 }
 
 function ofOrphan(who: ProcessId, orphan: string, own: string): Telling {

@@ -163,6 +163,7 @@ function ofDisconnect({
   return {
     text: say`${cause}. ${who} tries the next server${wasHolder ? say`, and does not use the lock meanwhile` : ''}.`,
     title: `${who} changes server`,
+    why: say`${cause}.`,
     weight: reason === 'silence' ? weight : 'turn',
     covers: (fault) => fault.kind === 'trigger' && fault.process === who,
     focus: { chain: past.kind(past.cause(event.id)) === 'receive' ? 1 : 0 },
