@@ -79,7 +79,7 @@ break forget-the-way-back`);
     const run = runOf(longer, ...crashes('S1'), '@3.6s C1 read x');
     expect([isAnsweredEdit(run, before), changesSetup(run, before)]).toEqual([true, false]);
     expect(atOnce(answerToEdit(run, runOf(RAFT).scenario)).effect.faults).toEqual([0]);
-    expect(atOnce(answerToEdit(run, before)).effect).toMatchObject({ verdict: '', text: '' });
+    expect(atOnce(answerToEdit(run, before)).effect).toMatchObject({ verdict: 'answered', text: '' });
   });
 
   it('says when a copy makes a drop hit another message', () => {

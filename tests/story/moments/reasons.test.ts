@@ -28,7 +28,7 @@ describe('a step that uses a flaw', () => {
   });
 
   it('keeps its prepared sentence, and names the flaw in its row', () => {
-    const all = moments(galleryRun('raft/figure-8-broken'));
+    const all = moments(galleryRun('raft/no-consistency-check'));
     expect(all.some(({ why }) => String(why).includes('uses the flaw'))).toBe(true);
     expect(all.some(({ text }) => text.includes('uses the flaw'))).toBe(false);
   });
