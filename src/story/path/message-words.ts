@@ -7,6 +7,7 @@ import { abridged, timeText } from '../../core/base/words.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { payloadOf } from '../../core/model/trace/payload.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
+import { inWords } from '../../core/sim/define/messages.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { endsOf, sendsOf } from '../find-messages.ts';
 
@@ -21,7 +22,9 @@ export function captionOf({ trace, protocol, scenario }: Simulation, send: Event
 /** `“vote?” from S1 to S2`. */
 export function messageOf(run: Simulation, send: EventId): Words {
   const { from, to } = endsOf(run.trace, send);
-  return strings.message(captionOf(run, send), from, to);
+  const caption = captionOf(run, send);
+  // The caption of an empty answer would make a riddle: The message “nothing” is lost.
+  return strings.message(caption === 'nothing' ? `${inWords(run.trace.word(send))}: ${caption}` : caption, from, to);
 }
 
 /** All that get this message, if it is a broadcast. */

@@ -33,7 +33,7 @@ export const messages = {
   Value: message<Request & { readonly value: string | null }>({
     reply: true,
     tone: 'seeking',
-    caption: ({ value }) => value ?? 'no value',
+    caption: ({ value }) => value ?? 'nothing',
   }),
   Ack: message<Request>({ reply: true, tone: 'seeking', caption: () => 'ok' }),
   /** From a server that does not serve the key: the latest change that it knows. */

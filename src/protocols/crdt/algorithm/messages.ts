@@ -28,7 +28,7 @@ export const messages = {
   /** Only the answer to a read has a `value`. */
   Reply: message<Numbered & { readonly ok: boolean; readonly value?: string | null }>({
     reply: true,
-    caption: ({ ok, value }) => (value === undefined ? (ok ? 'ok' : 'refused') : (value ?? 'no value')),
+    caption: ({ ok, value }) => (value === undefined ? (ok ? 'ok' : 'refused') : (value ?? 'nothing')),
     routine: ({ ok, value }) => ok && value === undefined,
   }),
   State: message<Data>({ tone: 'leading', caption: stateCaption }),

@@ -47,7 +47,7 @@ export const messages = {
   Spread: message<Seen & { readonly versions: readonly Version[] }>({
     title: 'Replicate',
     tone: 'leading',
-    caption: ({ versions }) => versions.map(({ key, value }) => `${key}=${value}`).join(' ') || 'no value',
+    caption: ({ versions }) => versions.map(({ key, value }) => `${key}=${value}`).join(' ') || 'nothing',
     routine: ({ versions }) => versions.length === 0,
   }),
 };

@@ -19,7 +19,7 @@ export const messages = {
   Value: message<Request & { readonly entry: Entry | null }>({
     reply: true,
     tone: 'seeking',
-    caption: ({ entry }) => (entry === null ? 'no value' : `${entry.value} v${entry.version}`),
+    caption: ({ entry }) => (entry === null ? 'nothing' : `${entry.value} v${entry.version}`),
   }),
   Write: message<Request & Carried>({ tone: 'leading', caption: ({ entry }) => `write ${short(entry)}` }),
   Ack: message<Request>({ reply: true, tone: 'leading', caption: () => 'ok' }),
