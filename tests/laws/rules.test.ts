@@ -49,7 +49,7 @@ function sentencesOf(run) {
   return [...events.map((at) => tellByProtocol(run, at)?.title?.toString()), toldOutcome(run)?.result];
 }
 
-/** The events whose title looks ahead, as "Cannot win" does: it asks a changed rule, and gets another answer. */
+/** The events whose title looks ahead, as "S1 cannot win" does: it asks a changed rule, and gets another answer. */
 function forecastsOf(run) {
   const ids = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => id);
   const asked = (id) => usesIn(() => tellByProtocol(run, occasionAt(run, id)));
@@ -144,8 +144,8 @@ it('a title does not call a majority necessary if the changed rule, though never
   const text = 'raft duration=1s\n@0s partition S1/S2/S3/S4/S5';
   const [original, run] = [runText(text), runText(`${text}\nrule enough-votes "votes + 1 > servers / 2"`)];
   expect(hasDeparted(run)).toBe(false);
-  expect(sentencesOf(original)).toContain('Cannot win');
-  expect(sentencesOf(run)).not.toContain('Cannot win');
+  expect(sentencesOf(original).join()).toContain('cannot win');
+  expect(sentencesOf(run).join()).not.toContain('cannot win');
   expectToldAsOriginal(run, original);
 });
 

@@ -19,8 +19,8 @@ it('an election is told with its votes, and a second leader of a term as what it
 it.each([
   ['start-up', 'S4 is leader', 'fine'],
   ['old-leader-comes-back', 'S4 steps down', 'fine'],
-  ['leader-hears-nothing', 'Cannot commit', 'fine'],
-  ['even-split', 'Cannot win', 'fine'],
+  ['leader-hears-nothing', 'S4 cannot commit', 'fine'],
+  ['even-split', 'S2 cannot win', 'fine'],
   ['cap-answer', 'Stale read', 'allowed'],
   ['stale-leader-reads', 'Stale read', 'broken'],
 ])('%s has the key moment "%s" and ends %s', (path, title, result) => {

@@ -76,7 +76,7 @@ describe('the story', () => {
     ['lease duration=4s seed=3; set ttl=2s margin=200ms; @500ms..3s pause holder', 'its lease is over'],
     ['retry-storm duration=5s; set retry=at-once; @1.332s cut port->S3', 'A surge of requests began at 2.000 s.'],
     ['retry-storm duration=3s; set surge=1s..2s; @0.5s..2.5s pause port', 'A surge of requests began at 1.000 s.'],
-    ['quorum duration=1s; @20ms C1 read x; @0s drop S1-C1.1', '“value: nothing” from S1 to C1'],
+    ['quorum duration=1s; @20ms C1 read x; @0s drop S1-C1.1', '“Value: nothing” from S1 to C1'],
   ])('of %s has its reason', (text, expected) => expect(storyOf(text)).toMatch(expected));
 
   it('blames no log where the votes were given to others', () => {
