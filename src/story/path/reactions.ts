@@ -154,6 +154,8 @@ function ownSentence({ other }: Alignment, { side, event: first }: Point): React
   if (usual && gistOf(other.run, usual) === gistOf(side.run, moment)) return undefined;
   const { weight, text, at } = moment;
   const alike = weight === 'key' || weight === 'harm' ? eventsLike(other, trace, event).slice(-MAX_ALIKE) : [];
-  if (alike.some((id) => momentOfEvent(other.run, id)?.text === text)) return undefined;
+  // After an edit, the lab may have added to the same sentence that its step uses a flaw.
+  if (alike.flatMap((id) => momentOfEvent(other.run, id) ?? []).some((one) => text.startsWith(one.text)))
+    return undefined;
   return { side, event, weight, text: atTime(timeText(at), text) };
 }
