@@ -95,6 +95,16 @@ describe('the story', () => {
 });
 
 describe('the result', () => {
+  it.each([
+    [3, false],
+    [2, true],
+  ])('with min.insync.replicas=%i says that commits stop waiting for a paused broker: %s', (minimum, isSaid) => {
+    const run = runText(
+      `kafka seed=1 duration=4s\nset min.insync.replicas=${minimum}\n@200ms C1 write x=a\n@500ms..2s pause B3\n@600ms C1 write x=b`,
+    );
+    expect(atOnce(answerOf(run)).effect.text.includes('no longer wait')).toBe(isSaid);
+  });
+
   it('takes a clock check that can no longer act for harm', () => {
     const text = `${textOf('truetime/offset-check')}\n@2.04s..2.94s crash S1\n@2.293s crash S3`;
     const { effect } = atOnce(answerOf(runText(text)));
