@@ -3,6 +3,7 @@
  * condition that gave the sentence.
  */
 import { isSame } from '../../src/core/base/is-same.ts';
+import { memoize } from '../../src/core/base/memoize.ts';
 import { timeText } from '../../src/core/base/words.ts';
 import type { Fault, FaultKind } from '../../src/core/model/scenario.ts';
 import { sendsHitBy } from '../../src/core/model/trace/fault-hits.ts';
@@ -27,14 +28,17 @@ interface Check {
   holds(one: Case, ...found: string[]): boolean;
 }
 
-const events = ({ trace }: Simulation, kind) => eventsOfKind(trace, kind).map((id) => trace.seen(id));
+const knownEvents = memoize((_: Simulation) => new Map());
+const events = (run: Simulation, kind) =>
+  knownEvents(run).getOrInsertComputed(kind, () => eventsOfKind(run.trace, kind).map((id) => run.trace.seen(id)));
 const eventsAt = (run, kind, time) => events(run, kind).filter(({ at }) => timeText(at) === time);
 const since = ({ run, fault }: Case, kind) => events(run, kind).filter(({ at }) => at >= fault.at);
 const ownSince = (one: Case, kind) => since(one, kind).filter(({ process }) => process === one.fault.process);
 const meanwhile = (one: Case, kind) =>
   since(one, kind).filter(({ at }) => at > one.fault.at && at < (one.fault.until ?? Infinity));
-const aimedAt = ({ run }: Case) =>
-  sendsHitBy(run.trace, run.scenario.faults.length - 1).map((id) => run.trace.seen(id));
+const aimedAt = memoize(({ run }: Case) =>
+  sendsHitBy(run.trace, run.scenario.faults.length - 1).map((id) => run.trace.seen(id)),
+);
 const arrivals = (one: Case) =>
   events(one.run, 'receive').filter(({ cause }) => aimedAt(one).some(({ id }) => id === cause));
 const stateOf = (run, process, at) => passingWorld(run, at).processes.find(({ id }) => id === process);
