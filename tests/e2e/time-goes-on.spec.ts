@@ -18,6 +18,7 @@ test('Play goes on past the end, and only a press there changes the scenario', a
   const pressedAt = await time(page);
   await button('Crash the leader').click();
   await expect(page).toHaveURL(/duration=1\.\ds;@1\.\d+s_crash_leader/);
+  await button('Play').click();
   await expect.poll(() => time(page)).toBeGreaterThan(pressedAt);
   await button('Pause').click();
   const pausedAt = await time(page);
@@ -48,6 +49,7 @@ test('a system without timers rests at its closing slide, and says that it waits
   await expect(slide).toBeVisible();
   await page.getByRole('button', { name: 'Read', exact: true }).click();
   await expect(slide).toHaveCount(0);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByTestId('moment')).toContainText('reads x=1');
 });
 

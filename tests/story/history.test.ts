@@ -60,6 +60,11 @@ it('tells that a client has given up, and takes no heartbeat for a retry', () =>
   expect(linesOf(rowsOf(galleryRun('zookeeper/holder-crashes')), 'request').join()).not.toContain('retr');
 });
 
+it('counts a step that answers the client as its request’s, although a server’s timer has led to it', () => {
+  const rows = rowsOf(run('timeouts seed=7 duration=1s;@200ms C1 write x=1'));
+  expect(rows).toMatchObject([{ kind: 'request', steps: [{ text: expect.stringMatching(/executes/) }] }]);
+});
+
 it('names the cut link that has cost a request, although no moment tells the loss', () => {
   const [request] = rowsOf(run(`${RAFT};@219ms isolate S1;@400ms C1 write x=1`)).filter(
     ({ kind }) => kind === 'request',

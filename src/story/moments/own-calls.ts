@@ -6,6 +6,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { sendsOf } from '../find-messages.ts';
 import { originOf } from '../origin.ts';
 
 export interface Call {
@@ -46,9 +47,22 @@ export function callBehind(run: Simulation, event: EventId): Call | undefined {
   const { trace } = run;
   for (let id = event, left = MAX_CAUSES; id >= 0 && left > 0; id = trace.cause(id), left -= 1) {
     if (trace.kind(id) === 'invoke' || (id === event && trace.kind(id) === 'respond')) return callAt(run, id);
-    if (trace.kind(id) === 'timer' && trace.lane(id) < trace.serverCount) return undefined;
+    if (trace.kind(id) === 'timer' && trace.lane(id) < trace.serverCount) break;
   }
-  return undefined;
+  return answeredWith(run, event);
+}
+
+/** The request of the one waiting client to which the process writes in the same step, as after a heartbeat's ack. */
+function answeredWith(run: Simulation, event: EventId): Call | undefined {
+  const { trace } = run;
+  if (trace.kind(event) !== 'step') return undefined;
+  const at = trace.at(event);
+  const [send, ...more] = sendsOf(trace, event).filter((id) => trace.to(id) >= trace.serverCount);
+  if (send === undefined || more.length > 0) return undefined;
+  const client = trace.lanes[trace.to(send)];
+  return callsOf(run).findLast(
+    ({ invoke = event, job }) => job.process === client && invoke < event && (job.until ?? Infinity) > at,
+  );
 }
 
 function findCalls(run: Simulation): readonly Call[] {
