@@ -21,7 +21,8 @@ test('a run plays from its beginning, and Back and Next go through its moments i
   expect((picture?.width ?? 0) * (picture?.height ?? 0)).toBeGreaterThan((1366 * 768) / 2);
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expectStoppedAt(page, 2);
-  for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
+  // One of these stops is a row of the history that has no moment.
+  for (let press = 0; press < 4; press += 1) await page.keyboard.press('PageDown');
   await expectStoppedAt(page, 5);
   await page.getByRole('button', { name: 'Back', exact: true }).click();
   await expectStoppedAt(page, 4);

@@ -98,7 +98,7 @@ describe('the history', () => {
 
 it.each([
   ['raft clients=0', 'Raft'],
-  ['raft;@1s crash S4;@2s isolate S2', 'Raft: S4 is down; S2 is cut off'],
+  ['raft;@1s crash S4;@2s isolate S2', 'Raft: S4 crashes; S2 is cut off'],
   ['raft;@1s C1 write x=1', 'Raft: x=1'],
   ['raft;title "Mine";@1s crash S4', 'Mine'],
 ])('%s is listed as %s', (text, title) => {

@@ -62,7 +62,27 @@ it('tells that a client has given up, and takes no heartbeat for a retry', () =>
 
 it('counts a step that answers the client as its request’s, although a server’s timer has led to it', () => {
   const rows = rowsOf(run('timeouts seed=7 duration=1s;@200ms C1 write x=1'));
-  expect(rows).toMatchObject([{ kind: 'request', steps: [{ text: expect.stringMatching(/executes/) }] }]);
+  expect(rows).toMatchObject([{ kind: 'request', steps: [{}, { text: expect.stringMatching(/executes/) }] }]);
+});
+
+it('says when a request is sent late, and what became of its first try', () => {
+  const noteOf = (text) => rowsOf(run(text)).findLast(({ kind }) => kind === 'request').note;
+  expect(noteOf(`${RAFT};@300ms C1 write x=1;@310ms C1 write x=2`)).toBe('It is sent only at 0.333 s.');
+  expect(noteOf('timeouts seed=7 duration=1s;@200ms C1 write x=1')).toBeUndefined();
+  expect(noteOf('rpc duration=1s;@100ms C1 append rent=1;@0s drop S1-C1.1;@200ms cut C1-S1')).toMatch(
+    /^The answer from S1 was lost\. Later: .*cut link/,
+  );
+});
+
+it('says when the last of the recurring requests before a fault’s end is answered', () => {
+  const rows = rowsOf(run(`${RAFT};@600ms..2s every=300ms C1 write x;@500ms..650ms crash S4`));
+  expect(rows.find(({ kind }) => kind === 'requests').note).toMatch(/^The last answer comes at 0\.[7-9]/);
+});
+
+it('says which losses it leaves out', () => {
+  expect(
+    rowsOf(run(`${RAFT};@400ms isolate S1;@600ms crash S1`), 1000).find(({ about }) => about === 'isolate').note,
+  ).toMatch(/^\d messages are lost, not counting those to a process that is down\.$/);
 });
 
 it('names the cut link that has cost a request, although no moment tells the loss', () => {

@@ -1,5 +1,6 @@
 /** The story of a run as text for a terminal. */
 
+import { atLeastTimes } from '#strings/run-history.ts';
 import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { msText } from '../../core/base/words.ts';
@@ -72,7 +73,7 @@ function rowLines(run: Simulation, row: ShownRow, tell: TellMoment): readonly st
       return [`${told.number} ${msText(moment.at)}: ${withNames(run, step)}`, ...indented(told.below)];
     });
   return [
-    `${number} ${msText(at)}: ${words}${times > 1 ? ` ×${times}` : ''}${fate ? ` (${fate.text})` : ''}`,
+    `${number} ${msText(at)}: ${words}${times > 1 ? ` (${atLeastTimes(times)})` : ''}${fate ? ` (${fate.text})` : ''}`,
     ...indented([note && `(${withNames(run, note)})`, ...below.filter((line) => line !== `${words}.`), ...inner]),
   ];
 }

@@ -33,7 +33,7 @@ export function faultFacts(run: Simulation): readonly Fact[] {
     const tell = () => tellFault(run, trace.kind(event) === 'lost' ? { ...occurrence, event: start } : occurrence);
     const words = reached < 0 ? tell() : keptIn(knownWords(scenario), start, tell);
     const said = words.row ?? words.text;
-    const costs = phase === 'begin' ? costsOf(run, occurrence, uncounted) : [];
+    const { costs = [], firstLeftOut = Infinity } = phase === 'begin' ? costsOf(run, occurrence, uncounted) : {};
     const isEnd = phase === 'end' || (phase === 'begin' && fault.kind === 'restart');
     return {
       at: trace.at(start),
@@ -49,7 +49,9 @@ export function faultFacts(run: Simulation): readonly Fact[] {
           ? strings.messagesHit
           : fault.kind === 'crash'
             ? strings.lostAtIt
-            : strings.lost;
+            : at < firstLeftOut
+              ? strings.lost
+              : strings.lostToRunning;
         return { note: joined([otherLines(said), count > 0 && tellCost(count)]) || undefined };
       },
       tells: (one) => events.includes(one),
@@ -62,12 +64,14 @@ function costsOf(
   { trace }: Simulation,
   { fault, index }: FaultOccurrence,
   uncounted: Set<EventId>,
-): readonly TrueTime[] {
-  if (hitsMany(fault)) return sendsHitBy(trace, index).map((send) => trace.at(send));
-  if (!['crash', 'cut', 'partition', 'isolate'].includes(fault.kind)) return [];
+): { readonly costs?: readonly TrueTime[]; readonly firstLeftOut?: TrueTime | undefined } {
+  const timesOf = (events: readonly EventId[] = []) => events.map((id) => trace.at(id));
+  if (hitsMany(fault)) return { costs: timesOf(sendsHitBy(trace, index)) };
+  if (!['crash', 'cut', 'partition', 'isolate'].includes(fault.kind)) return {};
   const lost = [...uncounted].filter(isLostTo(trace, fault));
   for (const id of lost) uncounted.delete(id);
-  return lost.filter((id) => fault.kind === 'crash' || !isDown(trace, trace.to(id), id)).map((id) => trace.at(id));
+  const counts = Map.groupBy(lost, (id) => fault.kind === 'crash' || !isDown(trace, trace.to(id), id));
+  return { costs: timesOf(counts.get(true)), firstLeftOut: timesOf(counts.get(false))[0] };
 }
 
 const upsAndDowns = memoize((trace: Trace) =>

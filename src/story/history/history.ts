@@ -33,7 +33,7 @@ export interface Step {
 
 /** A row as it stands at the playhead. */
 export interface ShownRow extends Omit<Row, 'growth' | 'repeats'>, Growth {
-  /** How often it has happened. */
+  /** How often it has happened at least. A repeat is missed if its instant has a more important event. */
   readonly times: number;
   /** The sentence above the picture is about it. */
   readonly isCurrent: boolean;

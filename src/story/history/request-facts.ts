@@ -3,10 +3,12 @@
 import * as strings from '#strings/run-history.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
 import { memoize } from '../../core/base/memoize.ts';
-import { abridged, roundedLength } from '../../core/base/words.ts';
+import { abridged, joined, roundedLength, timeText } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId, OperationInput } from '../../core/model/trace/trace-event.ts';
+import type { OperationJob } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Call, callBehind, callsOf } from '../moments/own-calls.ts';
 import { holdupOf } from '../why/holdup.ts';
@@ -72,11 +74,19 @@ const growthOf = memoize(
     const { invoke, job } = call;
     const at = Math.min(now, job.until ?? now);
     const { text, tone } = fateAt(run, call, at);
-    const count = retriesOf(call, run).filter((time) => time <= at).length;
-    const isHeld = invoke !== undefined && run.trace.at(invoke) <= at && (tone !== 'done' || count > 0);
+    const retries = retriesOf(call, run).filter((time) => time <= at);
+    const fate = { text: retries.length === 0 ? text : strings.withRetries(text, retries.length), tone };
+    if (invoke === undefined || run.trace.at(invoke) > at) return { fate };
+    const sentAt = run.trace.at(invoke);
+    const [first, last] = [retries[0], tone !== 'done' || retries.length > 0 ? at : undefined].map((time) =>
+      time === undefined ? undefined : holdupOf(run, invoke, time),
+    );
+    // Another fault may have cost the first try than the latest.
+    const isOther = first && last && String(first.blames) !== String(last.blames);
+    const reasons = isOther ? [first.text, strings.later(String(last.text))] : [last?.text];
     return {
-      fate: { text: count === 0 ? text : strings.withRetries(text, count), tone },
-      note: isHeld ? holdupOf(run, invoke, at)?.text.toString() : undefined,
+      fate,
+      note: String(joined([sentAt > job.from && strings.sentOnlyAt(timeText(sentAt)), ...reasons])) || undefined,
     };
   },
   (call, _run, now) => [call, Math.min(now, call.job.until ?? now)],
@@ -112,6 +122,7 @@ export function recurringRequestFacts(run: Simulation, faults: readonly EventId[
     const ends = (status: string) =>
       calls.flatMap(({ job }) => (job.status === status ? (job.until ?? []) : [])).sort((a, b) => a - b);
     const times = [calls.map(({ invoke }) => trace.at(invoke)), ends('done'), ends('refused'), ends('abandoned')];
+    const done = calls.flatMap(({ job }) => (job.status === 'done' ? job : []));
     const { text, processes } = tellLoad(run, event);
     return {
       at,
@@ -122,6 +133,7 @@ export function recurringRequestFacts(run: Simulation, faults: readonly EventId[
       stop: at,
       growth: (now) => ({
         fate: tally(times.map((all) => partitionPoint(all.length, (index) => (all[index] ?? 0) <= now))),
+        note: tellLateness(done, now, trace, faults[stretch]),
       }),
       tells: (one) => {
         const { isSingle = true, invoke = 0 } = callBehind(run, one) ?? {};
@@ -129,6 +141,12 @@ export function recurringRequestFacts(run: Simulation, faults: readonly EventId[
       },
     };
   });
+}
+
+/** A count must not suggest that all were answered before the `next` fault began or ended. */
+function tellLateness(done: readonly OperationJob[], now: TrueTime, trace: Trace, next?: EventId): string | undefined {
+  const last = done.reduce((latest, { until = 0 }) => (until <= now ? Math.max(latest, until) : latest), 0);
+  return next !== undefined && last > trace.at(next) ? strings.lastAnswerAt(timeText(last)) : undefined;
 }
 
 /** It reads the scenario's lines, because what is sent later must not change the row. */

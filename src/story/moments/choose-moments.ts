@@ -39,8 +39,9 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
   const { sent, required } = requiredTimes(run);
   const kindOf = sentenceKinds(run);
   const told = new Set<string>();
-  /** By kind and values, since the last fault: the times at which a moment has come again. */
+  /** By kind and values: the times at which its latest moment has come again, and those told since the last fault. */
   const repeats = new Map<string, TrueTime[]>();
+  const recent = new Set<string>();
   const isFirstStep = firstSteps();
   const chosen: Moment[] = [];
   let episode = newEpisode();
@@ -49,7 +50,7 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
     const { at, event = 0, weight, said } = moment;
     const isFault = faultOccurrencesAt(run, at).some((one) => isRequired(run, one));
     if (isFault || sent.has(at)) [before, episode] = [episode, newEpisode()];
-    if (isFault) repeats.clear();
+    if (isFault) recent.clear();
     const kind = kindOf(moment);
     const like = `${kind} ${subjectOf(run, moment)}`;
     const same = [kind, ...said.data].join();
@@ -64,7 +65,7 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
       before: before.counts.get(like),
     };
     // The steps of a recurring request are told once in a run.
-    const isRoutine = repeats.has(same) || (call?.isSingle === false && weight !== 'harm' && past.isTold);
+    const isRoutine = recent.has(same) || (call?.isSingle === false && weight !== 'harm' && past.isTold);
     const isWanted = call?.isOwn ? isFirstStep(call, kind) : !isRoutine && isNews(moment, episode, past);
     if (!(at < until ? stops.includes(at) : isDue || isWanted) && !originOf(run).keyTimes?.includes(at)) {
       if (weight !== 'detail') repeats.get(same)?.push(at);
@@ -73,6 +74,7 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
     const again: TrueTime[] = [];
     chosen.push({ ...moment, repeats: again });
     repeats.set(same, again);
+    recent.add(same);
     episode.subjects.add(like);
     episode.told.push(kind);
     told.add(kind);

@@ -15,6 +15,7 @@ export const reads = (client: string, key: string) => `${client} reads ${key}`;
 export const appends = (client: string, value: string, key: string) => `${client} appends ${value} to ${key}`;
 export const requests = (client: string, request: string) => `${client} requests “${request}”`;
 export const atServer = (request: string, server: string) => `${request} at ${server}`;
+export const atLeastTimes = (count: number) => `${count}+ times`;
 export const waits = 'waits';
 export const notSentYet = 'not sent yet';
 export const neverSent = 'never sent';
@@ -33,6 +34,11 @@ export const countUnknown = (count: number) => `${count} unknown`;
 export const countWaiting = (count: number) => `${count} waiting`;
 
 export const lost = (count: number) => `${count} ${count === 1 ? 'message is' : 'messages are'} lost.`;
+export const lostToRunning = (count: number) =>
+  `${count} ${count === 1 ? 'message is' : 'messages are'} lost, not counting those to a process that is down.`;
+export const sentOnlyAt = (time: string) => `It is sent only at ${time}.`;
+export const later = (reason: string) => `Later: ${reason}`;
+export const lastAnswerAt = (time: string) => `The last answer comes at ${time}.`;
 export const lostAtIt = (count: number) => `${count} ${count === 1 ? 'message to it is' : 'messages to it are'} lost.`;
 export const messagesHit = (count: number) => `That makes ${count} so far.`;
 

@@ -26,7 +26,7 @@ describe('an election timeout', () => {
   it('comes from the lost heartbeats to the server that times out, not from those to one that is down', () => {
     const text =
       'raft seed=42 duration=1.4s; @400ms C1 write x=1; @1ms crash S4; @190ms crash S1; @1s partition S1,S2,S4/S3,S5,C1';
-    expect(whyOf(text, 1000)).toBe('The heartbeats from S3 were lost on a cut link.');
+    expect(whyOf(text, 1000)).toMatch(/^The heartbeats from S3 were lost on a cut link\. S2 can reach no other server/);
   });
 
   it('comes from a leader that has stopped', () => {
@@ -41,8 +41,8 @@ describe('an election timeout', () => {
   });
 
   it('comes from lost requests for votes the second time', () => {
-    expect(whyOf(`${RAFT}; @0s crash S2; @0s crash S3`, 150)).toBe(
-      'Messages from S1 to S2 and S3 were lost: S2 and S3 are down.',
+    expect(whyOf(`${RAFT}; @0s crash S2; @0s crash S3`, 150)).toMatch(
+      /^Messages from S1 to S2 and S3 were lost: S2 and S3 are down\. S1 can reach no other server/,
     );
   });
 });

@@ -17,6 +17,7 @@ import {
   Zap,
 } from 'lucide-react';
 import { memo, useId } from 'react';
+import { atLeastTimes } from '#strings/run-history.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Fact, Fate, RowKind } from '../../../story/history/row.ts';
@@ -74,7 +75,7 @@ export const Row = memo(function Row(props: RowProps) {
       </button>{' '}
       <Icon className={styles.icon} size={20} aria-hidden="true" />
       <span id={id} className={styles.words}>
-        <Unbroken text={text} /> {times > 1 && <small>×{times}</small>}
+        <Unbroken text={text} /> {times > 1 && <small>{atLeastTimes(times)}</small>}
         {fate && <small data-tone={tone}>{fate}</small>}
       </span>{' '}
       {note && <p>{note}</p>}

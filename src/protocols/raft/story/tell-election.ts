@@ -73,7 +73,7 @@ function tellPreCandidate(at: Occasion): Telling {
     return {
       text: joined([reasons.asksInVain(who), minority]),
       title: strings.titleCannotWin(who),
-      why: minority,
+      why: joined([whyTimedOut(at)?.why, minority]),
       weight: 'key',
     };
   return { text: strings.asksForPreVotes(who, state.term), title: strings.titleAsksFirst(who), weight: 'key' };
@@ -103,7 +103,7 @@ function tellCandidate(at: Occasion, reason: Reason | undefined): Telling {
       ...asks,
       text: joined([strings.stands(who, term), minority]),
       title: strings.titleCannotWin(who),
-      why: minority,
+      why: joined([reason?.why, minority]),
       weight,
     };
   }
@@ -252,7 +252,8 @@ export function ofVote({ who, from, world, scenario, decided }: AtArrival<Reques
     despite: [hasEnoughVotes],
     title: strings.titleVotes(from),
     rule: hasEnoughVotes,
-    weight: scenario.faults.length === 0 ? 'turn' : 'detail',
+    // The sentence names no term, so after several elections it would seem to belong to an earlier one.
+    weight: scenario.faults.length === 0 && state.term === 1 ? 'turn' : 'detail',
     focus: { chain: 2 },
   };
 }
