@@ -80,6 +80,12 @@ export function stopOf(past: Past, stop: EventId, send?: EventId): Setback {
   return { how, lane: trace.lane(stop), send, blames: faultsBehind(past, stop, trace.at(stop)) };
 }
 
+export function isFromLiar(past: Past, send: EventId): boolean {
+  const { trace } = past;
+  const isLie = (fault: Fault) => fault.kind === 'corrupt' && fault.process === trace.lanes[trace.from(send)];
+  return inForce(past, trace.at(send), trace.at(send), isLie).length > 0;
+}
+
 /** Where faults overlap, a later one can keep the process stopped. */
 function faultsBehind(past: Past, stop: EventId, at: TrueTime): readonly number[] {
   const { trace } = past;

@@ -2,7 +2,7 @@
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { handlerOf, sendsOf } from '../find-messages.ts';
-import { changesOf, type Past, type Setback, setbackOf, stopOf } from './setback.ts';
+import { changesOf, isFromLiar, type Past, type Setback, setbackOf, stopOf } from './setback.ts';
 
 /** The messages that some first ones have led to, in the order of sending, with the fate of each. */
 export type Exchange = ReadonlyMap<EventId, EventId | undefined>;
@@ -83,15 +83,39 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
       const holdsIt = server !== waiter && server < trace.serverCount && !sentBy.get(server)?.some((id) => id > fate);
       // Without a step, it may have ignored the message.
       const hasTakenIt = fate + 1 < trace.length && trace.cause(fate + 1) === fate;
-      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send)) setbacks.push(stopOf(past, stop, send));
-    } else if (isNeeded(send)) {
+      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostSequel(trace, fate))
+        setbacks.push(stopOf(past, stop, send));
+    } else if (isNeeded(send) && !isCopyOfAnswer(trace, exchange, send, wayTo(send)[1])) {
       const own = isOver && isTooLateAnyway(past, send, fate) ? undefined : setbackOf(past, send, fate);
       if (own === undefined && !isOver) return [];
       const late = own ?? lateness(past, wayTo(send).slice(1), exchange);
       if (late !== undefined) setbacks.push(late);
     }
   }
-  return setbacks.map((one) => asStop(past, one, exchange, wayTo));
+  // A liar may have sent messages that lead nowhere, or have left out those that would.
+  const isHonest = ({ send }: Setback) => !wayTo(send).some((one) => isFromLiar(past, one));
+  return setbacks.filter(isHonest).map((one) => asStop(past, one, exchange, wayTo));
+}
+
+/** The server has gone on by a timer that the arrival set, and lost a message. It may have been stuck already. */
+function hasLostSequel(trace: Trace, arrival: EventId): boolean {
+  for (let id = trace.next('lost', arrival); id < trace.length; id = trace.next('lost', id + 1)) {
+    const timer = handlerOf(trace, trace.cause(id));
+    if (timer >= 0 && trace.kind(timer) === 'timer' && handlerOf(trace, trace.cause(timer)) === arrival) return true;
+  }
+  return false;
+}
+
+/** Another part of its broadcast has gone back to the process that forwarded the request, and called for no reply. */
+function isCopyOfAnswer(trace: Trace, exchange: Exchange, send: EventId, request: EventId | undefined): boolean {
+  if (request === undefined || trace.from(request) >= trace.serverCount) return false;
+  if (sendsOf(trace, request).length > 1) return false;
+  return sendsOf(trace, send).some((back) => {
+    const arrival = exchange.get(back);
+    if (arrival === undefined || !isArrival(trace, arrival) || trace.word(back) !== trace.word(send)) return false;
+    const isReply = (one: EventId) => trace.to(one) === trace.from(send);
+    return trace.to(back) === trace.from(request) && !sendsOf(trace, arrival).some(isReply);
+  });
 }
 
 /**

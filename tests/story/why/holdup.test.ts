@@ -75,6 +75,36 @@ describe('why an operation waits', () => {
     ]);
   });
 
+  it('gives no reason if a lying primary has sent the messages that were lost', () => {
+    const text = 'pbft duration=400ms; network delay=20ms; model process=arbitrary; @10ms C1 write x=red';
+    const liar = `${text}; @0s corrupt S1 behaviour=equivocate`;
+    expect(holdup(`${liar}; @31ms..91ms crash S2; @80ms crash S1`, 150)).toEqual([]);
+    expect(holdup(`${liar}; @0s cut C1->S1`, 50)).toEqual(['Its request to S1 was lost on a cut link.', 'cut']);
+  });
+
+  it('does not blame a lost copy of the answer to a forwarded request', () => {
+    const text = 'smr duration=1s; network delay=10ms; @100ms C1 append x=a via=S2; @0s cut S1->S3';
+    expect(holdup(`${text}; @135ms cut S2->C1`, 200)).toEqual(['The answer from S2 was lost on a cut link.', 'cut']);
+  });
+
+  it('does not blame a lost entry for a replica that ignores the entries of a wiped sequencer', () => {
+    const run = runText(`smr duration=1s
+      network delay=10ms
+      @100ms C1 append x=a via=S2
+      @300ms wipe S1
+      @300ms partition S1,S2/S3
+      @400ms C1 append x=b via=S2`);
+    const second = eventsOfKind(run.trace, 'invoke')[1];
+    expect(run.trace.operations[1].return ?? Infinity).toBeGreaterThan(590_000);
+    expect(holdupOf(run, second, 590_000)).toBeUndefined();
+  });
+
+  it('does not blame the crash of a server whose next step had already failed', () => {
+    const text = 'saga duration=1s; network delay=20ms; @50ms C1 order item=book; @111ms crash O1';
+    expect(holdup(text, 200)).toEqual(['O1 crashed before answering.', 'crash']);
+    expect(holdup(`${text}; @71ms crash P1`, 200)).toEqual([]);
+  });
+
   it('says why a transaction failed', () => {
     expect(holdup(`${COMMIT}; @80ms cut S1->T1`, 600)).toEqual([
       'A message from S1 to T1 was lost on a cut link.',
