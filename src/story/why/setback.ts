@@ -7,6 +7,7 @@ import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy, linksDegradedBy } from '../../core/sim/network/links.ts';
+import { unboundedUntil } from '../../core/sim/network/network.ts';
 
 /** The trace ends with the event to explain, or at the time `now`. */
 export interface Past extends Pick<Simulation, 'trace' | 'scenario'> {
@@ -65,7 +66,9 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   }
   const [shortest, longest] = scenario.network.delay;
   const pause = last !== undefined && trace.kind(last) === 'resume' && trace.at(last) === end ? before : last;
-  if (pause !== undefined && trace.kind(pause) === 'pause' && end - sentAt >= shortest)
+  // While delays have no bound, the trace does not show whether the message has got to the paused process.
+  const isThere = end - sentAt >= shortest && (fate !== undefined || sentAt >= unboundedUntil(scenario.model));
+  if (pause !== undefined && trace.kind(pause) === 'pause' && isThere)
     return found('paused', faultsBehind(past, pause, end - 1));
   if (end - sentAt <= longest) return undefined;
   const delays = [...hits('delay'), ...degrades('delay')];

@@ -83,7 +83,7 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
       const holdsIt = server !== waiter && server < trace.serverCount && !sentBy.get(server)?.some((id) => id > fate);
       // Without a step, it may have ignored the message.
       const hasTakenIt = fate + 1 < trace.length && trace.cause(fate + 1) === fate;
-      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostSequel(trace, fate))
+      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostSequel(trace, fate, waiter))
         setbacks.push(stopOf(past, stop, send));
     } else if (isNeeded(send) && !isCopyOfAnswer(trace, exchange, send, wayTo(send)[1])) {
       const own = isOver && isTooLateAnyway(past, send, fate) ? undefined : setbackOf(past, send, fate);
@@ -97,10 +97,13 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
   return setbacks.filter(isHonest).map((one) => asStop(past, one, exchange, wayTo));
 }
 
-/** The server has gone on by a timer that the arrival set, and lost a message. It may have been stuck already. */
-function hasLostSequel(trace: Trace, arrival: EventId): boolean {
+/** The server has lost a message outside the exchange: one to the client, or one of a timer that the arrival set. */
+function hasLostSequel(trace: Trace, arrival: EventId, waiter: number): boolean {
   for (let id = trace.next('lost', arrival); id < trace.length; id = trace.next('lost', id + 1)) {
-    const timer = handlerOf(trace, trace.cause(id));
+    const send = trace.cause(id);
+    if (send < arrival || trace.from(send) !== trace.to(arrival)) continue;
+    if (waiter >= trace.serverCount && trace.to(send) === waiter) return true;
+    const timer = handlerOf(trace, send);
     if (timer >= 0 && trace.kind(timer) === 'timer' && handlerOf(trace, trace.cause(timer)) === arrival) return true;
   }
   return false;

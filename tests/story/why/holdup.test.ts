@@ -105,6 +105,16 @@ describe('why an operation waits', () => {
     expect(holdup(`${text}; @71ms crash P1`, 200)).toEqual([]);
   });
 
+  it('does not blame the crash of a server whose answer, many steps later, was lost', () => {
+    const text = 'saga duration=1s; network delay=20ms; set requestTimeout=2s; @50ms C1 order item=book';
+    expect(holdup(`${text}; @111ms isolate C1; @900ms crash O1`, 1000)).not.toContain('crash');
+  });
+
+  it('does not say that a request waits unread while delays have no bound', () => {
+    const text = `${CHAIN}; model timing=asynchronous; @500ms C1 read x; @499ms pause S3`;
+    expect(holdup(text, 510)).toEqual([]);
+  });
+
   it('says why a transaction failed', () => {
     expect(holdup(`${COMMIT}; @80ms cut S1->T1`, 600)).toEqual([
       'A message from S1 to T1 was lost on a cut link.',
