@@ -12,6 +12,7 @@ import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { type Line, processesIn, timesOf, without } from '../core/sim/staging/lines.ts';
 import { dueOf, hitsMany, isSameLine, isUnresolved, writtenOf, writtenWithout } from '../core/sim/staging/written.ts';
 import { faultLabels } from './faults/fault-label.ts';
+import { linesIn } from './first-edit.ts';
 import { type PlacedMark, placedMarks } from './marks/placed-marks.ts';
 import { withNames } from './names.ts';
 import { originOf } from './origin.ts';
@@ -83,7 +84,7 @@ function displaced(line: Line, before: Simulation, after: Simulation): readonly 
   const newcomers = castOf(after.scenario).filter((id) => !castOf(before.scenario).includes(id));
   // Lines that are written alike keep their order.
   const twinsIn = ({ scenario }: Run) =>
-    linesOf(scenario).filter((one) => one === line || isSame(writtenWithout(one, newcomers), writtenOf(line)));
+    linesIn(scenario).filter((one) => one === line || isSame(writtenWithout(one, newcomers), writtenOf(line)));
   const twin = twinsIn(after).at(twinsIn(before).indexOf(line) - twinsIn(before).length);
   const old = placeOf(before, line);
   if (twin === undefined || old === undefined) return [];
@@ -173,13 +174,9 @@ function sortOf(one: Line): unknown {
 
 function linesOnlyIn(scenario: Scenario, other: Scenario): readonly Line[] {
   const keyOf = (line: Line) => JSON.stringify(writtenOf(line));
-  const others = linesOf(other);
+  const others = linesIn(other);
   const known = new Set(others.map(keyOf));
-  return linesOf(scenario).filter((line) => !known.has(keyOf(line)) && !others.some((one) => isSameLine(one, line)));
-}
-
-function linesOf({ faults, workload }: Scenario): readonly Line[] {
-  return [...faults, ...workload];
+  return linesIn(scenario).filter((line) => !known.has(keyOf(line)) && !others.some((one) => isSameLine(one, line)));
 }
 
 function castOf({ processes, clients }: Scenario): readonly string[] {

@@ -1,6 +1,7 @@
 /** What has lately happened to one process, for the sentences about it. */
 
 import { type EventId, eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../../core/sim/define.ts';
+import { changesOf } from '../../story/why/setback.ts';
 import { triggerOf } from './past-events.ts';
 
 export function isCausedByTimer(trace: Trace, event: EventId, timer: string): boolean {
@@ -23,6 +24,11 @@ export function isDownAtEnd(trace: Trace, process: ProcessId): boolean {
   return last('crash') > last('restart');
 }
 
+/** Whether the process has crashed, or restarted, after the event. */
+export function hasSince(trace: Trace, process: ProcessId, kind: 'crash' | 'restart', event: EventId): boolean {
+  return changesOf(trace, trace.lanes.indexOf(process)).some((id) => id > event && trace.kind(id) === kind);
+}
+
 /** Whether a pause of the process ends in the trace's last instant. */
 export function hasJustResumed(trace: Trace, process: ProcessId | undefined): boolean {
   const first = trace.countAt(trace.at(trace.length - 1) - 1);
@@ -33,9 +39,7 @@ export function hasJustResumed(trace: Trace, process: ProcessId | undefined): bo
 
 /** For a message that outlives its sender: " before it crashed", " before its pause", or nothing if the sender runs. */
 export function beforeStop(trace: Trace, sender: ProcessId): string {
-  const changes = (['crash', 'restart', 'pause', 'resume'] as const)
-    .flatMap((kind) => eventsOfKind(trace, kind))
-    .filter((id) => trace.lanes[trace.lane(id)] === sender);
-  const last = changes.length > 0 && trace.kind(Math.max(...changes));
+  const change = changesOf(trace, trace.lanes.indexOf(sender)).at(-1);
+  const last = change !== undefined && trace.kind(change);
   return last === 'crash' ? ' before it crashed' : last === 'pause' ? ' before its pause' : '';
 }

@@ -13,6 +13,7 @@ import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
 import { momentOfInstant } from './moment.ts';
 import { type Moment, worded } from './moment-type.ts';
+import { isAtEnd } from './shown-moment.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
 export interface Chapter extends TimeSpan {
@@ -78,7 +79,7 @@ function* markedChapter(run: Simulation, span: TimeSpan): Pieces<Chapter> {
 export function* unjudgedMoments(run: Simulation): Pieces<readonly Moment[]> {
   const span = spanAt(run, 0);
   const chosen = yield* chooseIn(run, span);
-  if (!hasOutcome(run, span)) return yield* markedMoments(run, chosen, span);
+  if (!isAtEnd(run, span.to)) return yield* markedMoments(run, chosen, span);
   const { text = '', focus } = (run.status === 'finished' && toldOutcome(run)) || {};
   const place = { at: span.to, event: undefined, process: undefined };
   const end: Moment = { ...place, title: '', ...worded(text), focus, weight: 'turn' };
@@ -103,18 +104,14 @@ export function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): 
 /** The moments of any span, chosen without regard to the rest of the run. */
 export function* readChapter(simulation: Simulation, span: TimeSpan): Pieces<Chapter> {
   const chosen = yield* chooseIn(simulation, span);
-  const outcome = hasOutcome(simulation, span) ? yield* findOutcome(simulation) : undefined;
+  const outcome = isAtEnd(simulation, span.to) ? yield* findOutcome(simulation) : undefined;
   const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
   return { ...span, moments: all, key: keyOf(simulation, all) };
 }
 
 function* chooseIn(run: Simulation, span: TimeSpan): Pieces<readonly Moment[]> {
-  const all = yield* sentencesIn(run, span.from, hasOutcome(run, span) ? run.reached - 1 : span.to);
+  const all = yield* sentencesIn(run, span.from, isAtEnd(run, span.to) ? run.reached - 1 : span.to);
   return run.protocol.momentTimes === undefined ? chooseMoments(run, all) : all;
-}
-
-function hasOutcome({ status, reached }: Simulation, span: TimeSpan): boolean {
-  return status !== 'running' && span.to >= reached;
 }
 
 export function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {

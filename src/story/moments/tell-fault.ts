@@ -19,7 +19,7 @@ import { hitsMany } from '../../core/sim/staging/written.ts';
 import type { StrokeLine } from '../../core/sim/strokes/stroke-lines.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
-import { messageOf } from '../path/message-words.ts';
+import { messageOf, timerWords } from '../path/message-words.ts';
 import { tellUnsent, whyNotStaged } from '../staging/tell-staged.ts';
 import { type FaultOccurrence, faultOccurrencesAt } from './fault-occurrences.ts';
 
@@ -315,12 +315,8 @@ export function tellMoot(run: Simulation, fault: Fault): Words {
   return joined([strings.cannotFire(fault.process, timerTitle(run, fault)), state || strings.timerIsNotSet]);
 }
 
-function timerTitle(
-  { protocol, scenario }: Simulation,
-  { process, timer }: Extract<Fault, { kind: 'trigger' }>,
-): string {
-  const prompt = promptNamed(promptsOf(protocol, process, scenario.processes), timer);
-  return (prompt ?? protocol.timers.find(({ name }) => name === timer))?.title ?? timer;
+function timerTitle(run: Simulation, { process, timer }: Extract<Fault, { kind: 'trigger' }>): string {
+  return promptNamed(promptsOf(run.protocol, process, run.scenario.processes), timer)?.title ?? timerWords(run, timer);
 }
 
 /** `“vote?” from S1 to S2`. */

@@ -43,8 +43,6 @@ export interface Divergence {
   readonly onlyBefore: Uint8Array;
   readonly onlyNow: Uint8Array;
   readonly counts: { readonly onlyBefore: number; readonly onlyNow: number; readonly now: number };
-  /** The runs were compared up to this time, µs. */
-  readonly until: TrueTime;
 }
 
 /** The first own vector counter at which a process can know of the change. One that cannot has none. */
@@ -80,7 +78,7 @@ export function* findDivergence(before: Compared, now: Compared): Pieces<Diverge
     return { process, cone, outcome: cone.before >= 0 || cone.now >= 0 ? 'reached' : 'outside' };
   });
   const counts = { onlyBefore: ofOld.count, onlyNow: ofCurrent.count, now: current.length };
-  return { at, first: forks[0], roots, places, onlyBefore: ofOld.only, onlyNow: ofCurrent.only, counts, until };
+  return { at, first: forks[0], roots, places, onlyBefore: ofOld.only, onlyNow: ofCurrent.only, counts };
 }
 
 /** Sorts the events from `first` on by process, and flags those that have no peer. */

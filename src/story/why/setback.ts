@@ -1,6 +1,7 @@
 /** What has kept one message from its receiver, and which faults did that. */
 import { memoize } from '../../core/base/memoize.ts';
 import type { Fault, TrueTime } from '../../core/model/scenario.ts';
+import { hitsOn } from '../../core/model/trace/fault-hits.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
@@ -106,11 +107,4 @@ function inForce({ scenario }: Past, from: TrueTime, to: TrueTime, matches: (fau
   return scenario.faults.flatMap((fault, index) =>
     fault.at <= to && from < (endOf(fault) ?? Infinity) && matches(fault) ? [index] : [],
   );
-}
-
-function hitsOn(trace: Trace, send: EventId): readonly number[] {
-  const hits: number[] = [];
-  for (let id = send + 1; id < trace.length && trace.kind(id) === 'fault' && trace.cause(id) === send; id += 1)
-    hits.push(trace.subject(id));
-  return hits;
 }

@@ -12,11 +12,17 @@ export function sendsHitBy(trace: Trace, fault: number): readonly EventId[] {
   return sends;
 }
 
+/** The indices of the faults that the trace records on this message. */
+export function hitsOn(trace: Trace, send: EventId): readonly number[] {
+  const hits: number[] = [];
+  for (let id = send + 1; id < trace.length && trace.kind(id) === 'fault' && trace.cause(id) === send; id += 1)
+    hits.push(trace.subject(id));
+  return hits;
+}
+
 /** The faults that name this message, by its address or its kind. */
 export function faultsOnSend(trace: Trace, { faults }: Pick<Scenario, 'faults'>, send: EventId): readonly Fault[] {
-  const recorded: number[] = [];
-  for (let id = send + 1; id < trace.length && trace.kind(id) === 'fault' && trace.cause(id) === send; id += 1)
-    recorded.push(trace.subject(id));
+  const recorded = hitsOn(trace, send);
   return faults.filter(
     (fault, index) => recorded.includes(index) || ('message' in fault && fault.message === trace.address(send)),
   );

@@ -10,6 +10,7 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
+import { hasSince, isDownAtEnd } from '../../common/recent-history.ts';
 import { asks, yields } from '../algorithm/bully.ts';
 import { objects, passesOn, wins } from '../algorithm/ring.ts';
 import { answerWait, waitOf } from '../algorithm/state.ts';
@@ -71,8 +72,7 @@ function riskIn({ scenario: { model, network, faults }, trace }: EndedRun, leade
   if (model.timing === 'asynchronous' || (model.gst ?? 0) > 0) return because(say`A delay without a bound`);
   if (network.loss > 0 || losesToLiving(trace)) return because(say`A lost message`);
   if (faults.some((fault) => fault.kind === 'pause' && fault.process === leader)) return because(say`A pause`);
-  const hasRestarted = eventsOfKind(trace, 'restart').some((id) => trace.lanes[trace.lane(id)] === leader);
-  return hasRestarted
+  return hasSince(trace, leader, 'restart', -1)
     ? {
         text: 'A restarted node with a higher number takes over, so it can lead at the same time as the node that replaced it.',
         damage,
@@ -81,9 +81,7 @@ function riskIn({ scenario: { model, network, faults }, trace }: EndedRun, leade
 }
 
 function losesToLiving(trace: Trace): boolean {
-  const last = (kind: 'crash' | 'restart', loss: number) =>
-    eventsOfKind(trace, kind).findLast((id) => id < loss && trace.lane(id) === trace.to(loss)) ?? -1;
   return eventsOfKind(trace, 'lost').some(
-    (id) => trace.word(id) !== 'crashed' && last('crash', id) <= last('restart', id),
+    (id) => trace.word(id) !== 'crashed' && !isDownAtEnd(trace.prefix(id), trace.lanes[trace.to(id)] ?? ''),
   );
 }

@@ -1,14 +1,6 @@
 /** Questions about a cluster and its past, which sentences, work and figures share. */
 import { present } from '../../../core/base/assert.ts';
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import type { Cluster, Groups } from '../../common/leader.ts';
 import { hasEntry } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
@@ -46,11 +38,6 @@ export function tiedCandidates(trace: Trace, voters: number): readonly ProcessId
   const last = stood.at(-1);
   const tied = stood.filter(({ at, detail }) => at === last?.at && detail.term === last.detail.term);
   return tied.length > 1 && 2 * (voters - tied.length + 1) <= voters ? tied.map(({ process }) => process) : [];
-}
-
-/** Whether the process has restarted after this event. */
-export function hasRestarted(trace: Trace, process: ProcessId, event: EventId): boolean {
-  return eventsOfKind(trace, 'restart').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
 }
 
 /** By the latest commits in the trace, because a new leader may not know yet what is committed. */

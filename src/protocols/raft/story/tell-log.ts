@@ -16,6 +16,7 @@ import {
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { hasSince } from '../../common/recent-history.ts';
 import { compactedIndex, entriesBetween, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import {
   type AppendEntries,
@@ -38,7 +39,7 @@ import { keepsLog, type RaftContext } from '../algorithm/state.ts';
 import { noOp } from '../figures/log-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, needsMajority } from './assumed.ts';
-import { committedIndex, hasRestarted, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import { committedIndex, RECENT, rolesTaken, serverIn } from './cluster.ts';
 import * as reasons from './reason-strings.ts';
 import { tellSlowMajority } from './slow-server.ts';
 import { minorityOf, NO_CHAIN } from './tell-election.ts';
@@ -127,11 +128,8 @@ function ofFollowerAppend(at: AtStep<Entered>, { entries, prevIndex, commit }: A
   const first = index + 1 - past.steps('append', arrival).length;
   if (index !== prevIndex + entries.length || first > commit || past.steps('truncate', arrival).length > 0)
     return undefined;
-  const isBack = hasRestarted(
-    past,
-    who,
-    stepsIn('append', past, { process: who, events: arrival, latest: 1 })[0]?.id ?? 0,
-  );
+  const [appended] = stepsIn('append', past, { process: who, events: arrival, latest: 1 });
+  const isBack = hasSince(past, who, 'restart', appended?.id ?? 0);
   if (!isBack && first === commit) return undefined;
   const gets = first < index ? strings.getsMissed(who, first, index) : strings.getsMissedEntry(who, index);
   const isFirstLeader = rolesTaken('leader', past).length === 1 && past.steps('install').length === 0;
@@ -150,7 +148,9 @@ export function tellJoining({ who, past, event }: Occasion): Words | undefined {
   const [before, now] = stepsIn('role', past, { process: who, latest: 2 });
   if (!before || !now || now.id < arrival || before.detail.term >= now.detail.term) return undefined;
   const won = rolesTaken('leader', past).findLast(({ detail }) => detail.term === now.detail.term);
-  return won && hasRestarted(past, who, won.id) ? reasons.joinsTerm(who, won.process, won.detail.term) : undefined;
+  return won && hasSince(past, who, 'restart', won.id)
+    ? reasons.joinsTerm(who, won.process, won.detail.term)
+    : undefined;
 }
 
 export function ofTruncation(at: AtStep<{ readonly from: number }>): Telling | undefined {

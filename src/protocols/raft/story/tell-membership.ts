@@ -4,8 +4,7 @@ import type { Words } from '#say';
 import { areDown } from '#strings/work.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { eventsOfKind } from '../../../core/sim/define.ts';
-import { receivedSince } from '../../common/recent-history.ts';
+import { isDownAtEnd, receivedSince } from '../../common/recent-history.ts';
 import { MAX_ROUNDS } from '../algorithm/extensions/membership.ts';
 import { entryAt } from '../algorithm/log.ts';
 import { describeCommand, type Entered, lastStep, payloadAt, REFUSAL } from '../algorithm/messages.ts';
@@ -80,7 +79,7 @@ export function refusalReason({ input, operation }: OperationJob, trace: Trace):
   if (append === undefined) return undefined;
   const hasWaited = past.kind(past.cause(append.id)) === 'timer';
   const start = hasWaited ? lastStep('catch-up', past, ({ id }) => id < append.id) : undefined;
-  const down = start?.detail.learners.filter((id) => isDownAt(past, id, append.id)) ?? [];
+  const down = start?.detail.learners.filter((id) => isDownAtEnd(past.prefix(append.id), id)) ?? [];
   return joined([whyRefused(past, append.id), down.length > 0 && areDown(down, down.length)]);
 }
 
@@ -106,10 +105,4 @@ function whyRefused(past: Trace, append: EventId): Words | undefined {
   );
   const stuck = start.detail.learners.filter((id) => !confirming.includes(id));
   return stuck.length > 0 ? strings.learnersAreStuck(stuck, stuck.length) : undefined;
-}
-
-function isDownAt(past: Trace, process: ProcessId, event: EventId): boolean {
-  const last = (kind: 'crash' | 'restart') =>
-    eventsOfKind(past, kind).findLast((id) => id < event && past.lanes[past.lane(id)] === process) ?? -1;
-  return last('crash') > last('restart');
 }

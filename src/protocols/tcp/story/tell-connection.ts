@@ -13,13 +13,13 @@ import {
 } from '../../../core/sim/define.ts';
 import { triggeringMessage } from '../../../story/find-messages.ts';
 import { whyUnanswered } from '../../../story/why/holdup.ts';
-import { isCausedByTimer } from '../../common/recent-history.ts';
+import { hasSince, isCausedByTimer } from '../../common/recent-history.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
 import { timeWait } from '../algorithm/lifecycle.ts';
 import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';
 import { peerOf } from '../claims/segment-origins.ts';
 import { isOfOldConnection, lostSegment } from './segment-focus.ts';
-import { hasCrashedSince, LAST, ofAbort, ofQuiet, ofReset } from './tell-trouble.ts';
+import { LAST, ofAbort, ofQuiet, ofReset } from './tell-trouble.ts';
 
 const ARRIVAL = { ...LAST, effects: false };
 
@@ -75,7 +75,7 @@ function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling
   const exchange = `${past.word(trigger)} ${event.type}`;
   const isWaiting = (process: ProcessId) => {
     const [last] = stepsIn('state', past, { process, latest: 1 });
-    return last?.detail.state === 'TIME-WAIT' && !hasCrashedSince(past, process, last.id);
+    return last?.detail.state === 'TIME-WAIT' && !hasSince(past, process, 'crash', last.id);
   };
   if (exchange === 'Data RST' && isWaiting(peer)) {
     const text = say`<now>A late segment</now> arrives after the close. ${peer} is still in TIME-WAIT, so no new connection can take it for its own. ${who} <fault>refuses it with RST</fault>.`;
@@ -102,7 +102,7 @@ function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling
 function hasLeftTimeWait(past: Trace, process: ProcessId): boolean {
   const states = stepsIn('state', past, { process, latest: 3 });
   const last = states.findLast(({ detail }) => detail.state !== 'CLOSED' && detail.state !== 'LISTEN');
-  return last?.detail.state === 'TIME-WAIT' && last !== states.at(-1) && !hasCrashedSince(past, process, last.id);
+  return last?.detail.state === 'TIME-WAIT' && last !== states.at(-1) && !hasSince(past, process, 'crash', last.id);
 }
 
 function ofOpen({ who, event, past, scenario }: Occasion): Telling {
@@ -114,7 +114,11 @@ function ofOpen({ who, event, past, scenario }: Occasion): Telling {
     plain: say`${who} takes the handshake for complete, and opens its end.`,
     focus: ARRIVAL,
   };
-  if (opened === undefined || hasCrashedSince(past, peer, opened.id) || states.at(-1)?.detail.state !== 'ESTABLISHED') {
+  if (
+    opened === undefined ||
+    hasSince(past, peer, 'crash', opened.id) ||
+    states.at(-1)?.detail.state !== 'ESTABLISHED'
+  ) {
     const text = say`The SYN of ${who} is acknowledged, so <settled>its end is open</settled>. Only now may it send data.`;
     return { ...open, text, title: `${who} is open` };
   }

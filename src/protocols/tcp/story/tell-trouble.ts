@@ -2,16 +2,9 @@
 
 import { say, type Words } from '#say';
 import { count } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
+import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
 import { triggeringMessage } from '../../../story/find-messages.ts';
+import { hasSince } from '../../common/recent-history.ts';
 import { acknowledgesSyn, resetCounts } from '../algorithm/handle-segment.ts';
 import { quietTime } from '../algorithm/lifecycle.ts';
 import { bytes, messageAt, stepsIn } from '../algorithm/messages.ts';
@@ -42,7 +35,7 @@ function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling
   const peer = peerOf(scenario, who) ?? who;
   const [met] = stepsIn('meet', past, { process: who, latest: 1 });
   const untilReset = past.prefix(triggeringMessage(past, event.id) ?? 0);
-  if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
+  if (detail.reason !== 'reset' || !met || !hasSince(untilReset, peer, 'crash', met.id)) return undefined;
   const text = say`${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with <fault>RST, a reset</fault>, so ${who} aborts it too.`;
   return {
     text,
@@ -52,10 +45,6 @@ function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling
     despite: [quietTime],
     focus: { chain: 3 },
   };
-}
-
-export function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId): boolean {
-  return eventsOfKind(trace, 'crash').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
 }
 
 function ofPlainAbort({ who, detail }: WithReason): Telling {
