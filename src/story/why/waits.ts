@@ -85,7 +85,10 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
       const hasTakenIt = fate + 1 < trace.length && trace.cause(fate + 1) === fate;
       if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostSequel(trace, fate, waiter))
         setbacks.push(stopOf(past, stop, send));
-    } else if (isNeeded(send) && !isCopyOfAnswer(trace, exchange, send, wayTo(send)[1])) {
+    } else if (
+      isNeeded(send) &&
+      (trace.to(send) === waiter || !isCopyOfAnswer(trace, exchange, send, wayTo(send)[1]))
+    ) {
       const own = isOver && isTooLateAnyway(past, send, fate) ? undefined : setbackOf(past, send, fate);
       if (own === undefined && !isOver) return [];
       const late = own ?? lateness(past, wayTo(send).slice(1), exchange);
@@ -109,7 +112,7 @@ function hasLostSequel(trace: Trace, arrival: EventId, waiter: number): boolean 
   return false;
 }
 
-/** Another part of its broadcast has gone back to the process that forwarded the request, and called for no reply. */
+/** Another part of its broadcast has gone back to the server whose single message led to it, and got no reply. */
 function isCopyOfAnswer(trace: Trace, exchange: Exchange, send: EventId, request: EventId | undefined): boolean {
   if (request === undefined || trace.from(request) >= trace.serverCount) return false;
   if (sendsOf(trace, request).length > 1) return false;

@@ -47,6 +47,14 @@ describe('an election timeout', () => {
   });
 });
 
+describe('a lost part of a broadcast', () => {
+  it('is the cause for the process that it was for', () => {
+    const text =
+      'broadcast duration=300ms; network delay=30ms; set order=total chatter=0; @20ms trigger S2 timer=suggest; @35ms trigger S3 timer=suggest; @35ms..45ms pause S3; @74ms..174ms cut S1-S3; @65ms drop S1-S3.2; break own-message-first';
+    expect(outcomeOf(runOf(text))?.text).toContain('“#1 Sushi!” from S1 to S3 is lost on a cut link.');
+  });
+});
+
 describe('chain replication', () => {
   it('blames a timeout on the dropped request, and tells the lost lease at the retry', () => {
     const text = `${CHAIN}; @500ms C1 read x; @500ms drop C1-S3.1; @510ms crash M1`;
