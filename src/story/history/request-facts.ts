@@ -83,7 +83,11 @@ const growthOf = memoize(
     );
     // Another fault may have cost the first try than the latest.
     const isOther = first && last && String(first.blames) !== String(last.blames);
-    const reasons = isOther ? [first.text, strings.later(String(last.text))] : [last?.text];
+    // The reason for a retry must not read as the reason for a refusal.
+    const isOfRetry = last?.endsTry && job.status === 'refused' && at === job.until;
+    const reasons = isOther
+      ? [first.text, strings.later(String(last.text))]
+      : [isOfRetry ? strings.beforeRetry(String(last.text)) : last?.text];
     return {
       fate,
       note: String(joined([sentAt > job.from && strings.sentOnlyAt(timeText(sentAt)), ...reasons])) || undefined,

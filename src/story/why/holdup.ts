@@ -17,6 +17,8 @@ export interface Holdup {
   readonly blames: readonly number[];
   /** The messages that it speaks of. */
   readonly sends: readonly EventId[];
+  /** It tells why the client's timer ran out, and not why the operation was refused. */
+  readonly endsTry?: boolean;
 }
 
 /** Only the last tries of an operation are read. */
@@ -43,7 +45,7 @@ export function holdupOf(run: RunSoFar, invoke: EventId, at: TrueTime): Holdup |
     const again = own.filter((id) => trace.word(id) === trace.word(first ?? id));
     const exchange = exchangeOf(past.trace, start, (send) => (again.length > 0 ? again : own).includes(send));
     const holdup = tell(setbacksOf(past, exchange, lane, timeout !== undefined));
-    if (holdup !== undefined) return holdup;
+    if (holdup !== undefined) return { ...holdup, endsTry: index + 1 < marks.length };
   }
   return undefined;
 }
@@ -57,12 +59,15 @@ function endOfOperation(trace: Trace, invoke: EventId): EventId | undefined {
   return crash ?? giveUp ?? answer;
 }
 
-/** The timer that has led to a refusal, such as that of a coordinator which misses a vote. */
+/** The timer that has led from this try to a refusal, such as that of a coordinator which misses a vote. */
 function timeoutBehind(trace: Trace, end: EventId, start: EventId): EventId | undefined {
   if (trace.kind(end) !== 'respond' || trace.answered(trace.subject(end))?.status !== 'fail') return undefined;
   let id = end;
   while (id > start && trace.kind(id) !== 'timer') id = trace.cause(id);
-  return id > start ? id : undefined;
+  let origin = id;
+  while (origin > start) origin = trace.cause(origin);
+  // A refusal of an earlier try owes nothing to the fate of this one.
+  return id > start && (origin === start || trace.kind(start) === 'invoke') ? id : undefined;
 }
 
 /** Spread it into a `Telling`. */

@@ -37,6 +37,7 @@ export const lost = (count: number) => `${count} ${count === 1 ? 'message is' : 
 export const lostToRunning = (count: number) =>
   `${count} ${count === 1 ? 'message is' : 'messages are'} lost, not counting those to a process that is down.`;
 export const sentOnlyAt = (time: string) => `It is sent only at ${time}.`;
+export const beforeRetry = (reason: string) => `Before the retry: ${reason}`;
 export const later = (reason: string) => `Later: ${reason}`;
 export const lastAnswerAt = (time: string) => `The last answer comes at ${time}.`;
 export const lostAtIt = (count: number) => `${count} ${count === 1 ? 'message to it is' : 'messages to it are'} lost.`;

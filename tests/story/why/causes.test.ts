@@ -1,6 +1,7 @@
 /** Runs in which the present state suggests another cause than the one that the messages met. */
 import { describe, expect, it } from 'vitest';
 import { eventsOfKind } from '../../../src/core/sim/define/work.ts';
+import { factsOf } from '../../../src/story/history/facts.ts';
 import { momentAt } from '../../../src/story/moments/moment.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { holdupOf } from '../../../src/story/why/holdup.ts';
@@ -122,4 +123,20 @@ describe('a stale read after a lost disk', () => {
   it('is blamed on a disk that had it', () => {
     expect(outcomeOf(runOf(`${QUORUM}; @290ms wipe S2`)).text).toContain('S2 lost its disk');
   });
+});
+
+it('does not blame the refusal of a request on the loss of its needless retry', () => {
+  const run = runOf(
+    'saga duration=1.9s; network delay=20ms; set requestTimeout=2s; @50ms C1 order item=lamp; @151ms trigger C1 timer=requestTimeout; @191ms..691ms crash P1; @111ms..336ms crash O1',
+  );
+  expect(run.trace.operations[0].status).toBe('fail');
+  const request = factsOf(run).find(({ kind }) => kind === 'request');
+  expect(request.growth(run.reached).note).toBe('Before the retry: O1 crashed before answering.');
+});
+
+it('says that the result of several page loads is about the last one', () => {
+  const run = runOf(
+    'head-of-line-blocking seed=2 duration=1.5s; network delay=80ms; set packets=4 pace=10ms timeout=500ms; @20ms C1 read page; @220ms C1 read page; @0s drop S1-C1.24',
+  );
+  expect(outcomeOf(run).text).toMatch(/^In the last load, no packet had to wait/);
 });

@@ -1,7 +1,7 @@
 /** How many resources a missing packet has blocked. */
 
 import { say } from '#say';
-import { count, inMs, listOf, separated } from '../../../core/base/words.ts';
+import { count, inMs, joined, listOf, separated } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, type Telling, type World } from '../../../core/sim/define.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
@@ -31,7 +31,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       until === null ? [] : [say`${inMs(until - from, 0)} over ${versionAt(world, client)}`],
     );
   const loaded = say`The page is loaded${times.length > 0 ? say` in ${listOf(times)}` : ''}.`;
-  if (worst.blocked === 0) return { ...end, text: say`No packet had to wait for a missing one. ${loaded}` };
+  const nothing = run.trace.operations.length > loads.length ? 'In the last load, no packet' : 'No packet';
+  if (worst.blocked === 0) return { ...end, text: joined([`${nothing} had to wait for a missing one.`, loaded]) };
   // The counts would praise a browser that lost more time in another way. HTTP/1.1 is slower anyway.
   const timeOf = ({ from, until }: Waterfall) => (until ?? Infinity) - from;
   if (rest.some((one) => one.version !== 'http1' && one.blocked < worst.blocked && timeOf(one) > timeOf(worst)))
