@@ -17,9 +17,9 @@ async function follow(page) {
 
   await button('Open in the workbench').click();
   await page.locator('[data-moment="1"]').click();
-  await button('Next').click();
+  await button('Next moment').click();
   await told('asks every database');
-  await button('Next').click();
+  await button('Next moment').click();
   await told('votes yes');
   await shoot(page, 'step');
 

@@ -58,7 +58,9 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
 export function* runAfterEdit(simulation: Simulation, before: Scenario, isTask = false): Pieces<Simulation> {
   const { scenario, reached, status } = simulation;
   const span = editSpan(before, simulation);
-  if (status !== 'finished' || scenario.duration !== before.duration) return simulation;
+  // An action that has added time to wait in may find its target so late that its fault outlasts the run.
+  const outlasts = scenario.duration > before.duration && (span?.last ?? 0) > reached;
+  if (status !== 'finished' || (scenario.duration !== before.duration && !outlasts)) return simulation;
   if (span === undefined && sameGlobalFields(before, scenario)) return simulation;
   const { at = 0, last = 0, isDrawing = false } = span ?? {};
   if (isTask && at < reached) return simulation;

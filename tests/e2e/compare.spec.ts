@@ -1,10 +1,11 @@
 /** Two runs side by side: from the gallery, by address, by hand. */
-import { expect, expectClean, known, linkOf, onStage, test, time, tool } from './lab.ts';
+import { expect, expectClean, known, linkOf, onStage, showTries, test, time, tool } from './lab.ts';
 
 test('a run of the gallery opens beside its counterpart, and both play under one playhead, whatever the width', async ({
   page,
 }) => {
   await page.goto('./#/chain/chain-vs-raft');
+  await showTries(page);
   await page.getByRole('link', { name: 'Compare with a similar run' }).click();
   await expect(page).toHaveURL(/chain%2Fchain-vs-raft\/raft%2Fslow-follower$/);
   const figures = page.getByRole('region', { name: 'Figures' });

@@ -21,7 +21,7 @@ test('a crash is dragged in the figure, and a fault is added by pointer', async 
   await page.mouse.up();
   await expect(clips).toHaveAccessibleName(/^Coordinator is down, from 0\.1/);
 
-  await page.getByRole('button', { name: 'Add a fault at the playhead' }).click();
+  await page.getByRole('button', { name: 'Other faults' }).click();
   await page.getByRole('radio', { name: 'Partition' }).click();
   await page.getByRole('checkbox', { name: 'Database 1' }).uncheck();
   await expectClean(page, '[role="dialog"]');

@@ -1,11 +1,11 @@
 /** Each page, tool and setting is offered in one place. */
-import { expect, expectClean, inspect, known, onStage, open, siteMenu, test } from './lab.ts';
+import { expect, expectClean, inspect, known, open, siteMenu, test } from './lab.ts';
 
-test('the menus of a run repeat no button, and lead to the other pages', async ({ page }) => {
+test('the menus of a run have its tools, and lead to the other pages', async ({ page }) => {
   await page.goto('./#/raft/start-up~t=10000');
   await known(page);
   const buttons = page.getByRole('banner').getByRole('button');
-  await expect(buttons).toHaveText(['Tools', 'Share', 'Search', '']);
+  await expect(buttons).toHaveText(['Tools', 'Present', 'Share', 'Search', '']);
   await buttons.first().press('Enter');
   await expect(page.getByRole('menuitem')).toHaveText([
     /^Play by hand/,
@@ -50,16 +50,4 @@ test('a flaw of own code is switched in Rules, and the seed stands beside the de
   await expect(page.getByLabel('Scenario as text')).toHaveValue(/seed=/);
   await expect(page.getByLabel('Delay', { exact: true })).toBeInViewport();
   await expect(page.getByRole('switch')).toHaveCount(0);
-});
-
-test('the hint names links only where they are drawn', async ({ page }) => {
-  const hint = page.getByText(/^Press any process/).filter({ visible: true });
-  await page.goto('./#/raft/start-up~t=10000');
-  await page.locator('[data-moment="4"]').click();
-  await expect(hint).toContainText('link');
-  await expect(onStage(page, 'S1-S2').locator('[stroke]')).toBeVisible();
-  await page.goto('./#/two-phase-commit/all-vote-yes~t=10000');
-  await page.getByRole('button', { name: 'Show figure' }).click();
-  await expect(onStage(page, 'T1')).toBeVisible();
-  await expect(hint).toHaveText('Press any process or message.');
 });

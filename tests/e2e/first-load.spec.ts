@@ -129,7 +129,7 @@ for (const [address, late, width, height] of [
     const boxes = () => Promise.all(shown.map((one) => one.boundingBox()));
     const before = await boxes();
     await Promise.all(held.map((route) => route.continue()));
-    for (const name of [/^Write$/, /^Add a fault/]) await expect(page.getByRole('button', { name })).toBeVisible();
+    for (const name of [/^Write$/, /^Cut link/]) await expect(page.getByRole('button', { name })).toBeVisible();
     expect(await boxes()).toEqual(before);
   });
 

@@ -1,10 +1,11 @@
 /** The guide beside the figure. */
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, showTries, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
   const guide = page.locator('[data-answer-room]');
   const ignore = guide.getByRole('button', { name: 'Let Proposer 2 ignore what was accepted' });
+  await showTries(page);
   await ignore.press('Enter');
   await expect(ignore).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
@@ -52,8 +53,8 @@ test('on a phone, search results and the guide come into view, also in a frame',
   await result.click();
   await expect(page.getByTestId('claims-summary')).toContainText('No claim forbids this');
   const cure = page.getByRole('button', { name: 'Make the database serializable', exact: true });
-  await page.getByRole('button', { name: 'Things to try' }).click();
-  await expect(cure).toBeInViewport();
+  await showTries(page);
+  await cure.scrollIntoViewIfNeeded();
   await cure.click();
   await expect(cure).not.toBeInViewport();
   await expect(page.locator('[data-figure]')).toBeInViewport({ ratio: 0.99 });

@@ -182,9 +182,18 @@ export async function tool(page: Page, name: string): Promise<void> {
   await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
 }
 
-/** Opens the panel of the open row of actions. */
+/** Opens the panel of the open row of actions, and unfolds its rare ones. */
 export async function more(page: Page): Promise<void> {
-  await page.getByRole('dialog').getByRole('button', { name: 'More…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'More…' }).click();
+  await dialog.getByRole('button', { name: 'Close', exact: true }).waitFor();
+  const rare = dialog.getByText('Other actions');
+  if (await rare.isVisible()) await rare.click();
+}
+
+/** Shows the things to try besides the first. */
+export async function showTries(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Things to try' }).click();
 }
 
 /** Plays four times as fast until `wait` is over, for a journey that is not about the pace. */

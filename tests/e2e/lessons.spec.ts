@@ -231,15 +231,15 @@ test('a lesson has the column of every run, with the controls that a task allows
   await expect(button(page, 'Write')).toBeVisible();
   const usual = await column.boundingBox();
   await page.goto(`./#/lesson/v1/${deflateRawSync(ONLY_FAULTS).toString('base64url')}`);
-  await expect(text(page).getByRole('group', { name: 'Actions' }).getByRole('button')).toHaveText(['Crash the leader']);
+  await expect(page.getByRole('group', { name: 'Actions' }).getByRole('button')).toHaveText(['Crash the leader']);
   expect(await column.boundingBox()).toEqual(usual);
-  await expect(page.getByRole('switch', { name: 'PreVote' })).toHaveCount(0);
+  await expect(page.getByRole('slider', { name: 'Servers' })).toHaveCount(0);
   await button(page, 'Crash the leader').click();
   await expect(text(page).getByRole('status').first()).toHaveText('✓ This run solves it.');
 
   await button(page, 'Finish').click();
   await expect(button(page, 'Write')).toBeVisible();
-  await expect(page.getByRole('switch', { name: 'PreVote' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Servers' })).toBeVisible();
   await page.getByTestId('claims-summary').click();
   await expect(page.getByRole('tab', { name: 'Claims' })).toHaveAttribute('aria-selected', 'true');
   await button(page, 'Back to the lesson').click();

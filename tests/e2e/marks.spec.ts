@@ -49,7 +49,7 @@ test('a stroke stays with its moment, and Next works while the pen is on', async
   const stroke = marks(page).locator('path');
   const { x, y, width, height } = await stroke.boundingBox();
   expect(Math.hypot(x + width / 2 - 500, y + height / 2 - 350)).toBeLessThan(3);
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await page.getByRole('button', { name: 'Next moment', exact: true }).click();
   await expect(page.getByTestId('time')).toHaveText('3.100 s');
   await expect(stroke).toHaveCount(0);
   await page.keyboard.press('ArrowLeft');

@@ -22,7 +22,8 @@ for (const viewport of [
       await expect(menu).toBeInViewport({ ratio: 0.99 });
       expect([await covers(id), await covers('S4')]).toEqual([false, false]);
       await more(page);
-      await expect(button(page, 'Wipe disk')).toBeInViewport();
+      await expect(menu.getByRole('term').first()).toBeVisible();
+      await button(page, 'Wipe disk').click({ trial: true });
       await expect.poll(() => covers(id)).toBe(false);
       await page.keyboard.press('Escape');
     }

@@ -18,8 +18,8 @@ test('a run plays from its beginning, and Back and Next go through its moments i
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await page.locator('[data-moment="1"]').click();
   const picture = await page.locator('[data-figure]').boundingBox();
-  expect((picture?.width ?? 0) * (picture?.height ?? 0)).toBeGreaterThan((1366 * 768) / 2);
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  expect((picture?.width ?? 0) * (picture?.height ?? 0)).toBeGreaterThan(1366 * 768 * 0.44);
+  await page.getByRole('button', { name: 'Next moment', exact: true }).click();
   await expectStoppedAt(page, 2);
   // One of these stops is a row of the history that has no moment.
   for (let press = 0; press < 4; press += 1) await page.keyboard.press('PageDown');

@@ -39,7 +39,7 @@ test('a search for a failure finds one without a rule, and opens it under its ow
   await inspect(page, 'Claims');
   await panel.getByRole('button', { name: 'Search' }).click();
   await panel.getByRole('button', { name: 'Open it' }).click();
-  await expect(page.getByRole('button', { name: 'Crash the leader' })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Inspector' })).toBeVisible();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/commits entry/);
   await expect(page.getByTestId('claims-summary')).toContainText('broken');
 });

@@ -111,9 +111,7 @@ test('no word of sentence or picture is smaller than 20 px, and a hand still hit
   await expect(page.getByRole('main', { name: 'Presentation' })).toBeVisible();
   for (const view of ['1', '2', '3']) {
     await page.keyboard.press(view);
-    const shown = { 1: '[data-key="S4"]', 2: '[data-picture]', 3: '[data-column="details"] [role="tabpanel"]:visible' }[
-      view
-    ];
+    const shown = { 1: '[data-key="S4"]', 2: '[data-picture]', 3: '[data-column="details"] [data-tab]:visible' }[view];
     await expect(page.locator(shown)).toBeVisible();
     await expect(async () => {
       expect(await smallerThan(WALL_TEXT, page.getByTestId('moment')), view).toEqual([]);
@@ -123,9 +121,9 @@ test('no word of sentence or picture is smaller than 20 px, and a hand still hit
   }
   await expectClean(page, 'html');
 
-  await page.keyboard.press('3');
+  await page.keyboard.press('5');
   await page.keyboard.press('u');
-  await expect(page.locator('[data-column="details"] [role="tabpanel"]:visible')).toHaveCount(0);
+  await expect(page.locator('[data-column="details"] [data-tab]:visible')).toHaveCount(0);
   const flag = page.getByRole('slider', { name: 'Playhead' });
   await flag.hover();
   const grip = await flag.boundingBox();
@@ -136,9 +134,9 @@ test('no word of sentence or picture is smaller than 20 px, and a hand still hit
   await page.mouse.move(grip.x + grip.width / 2 - 40, grip.y + grip.height / 2, { steps: 4 });
   await expect.poll(async () => (await flag.boundingBox())?.x).toBeCloseTo(grip.x - 40, -1);
   await page.mouse.up();
-  await page.mouse.move(clip.x - 60, clip.y - 35);
+  await page.mouse.move(clip.x - 60, clip.y - 15);
   await page.mouse.down();
-  await page.mouse.move(clip.x, clip.y - 35, { steps: 4 });
+  await page.mouse.move(clip.x, clip.y - 15, { steps: 4 });
   await page.mouse.up();
   // The clip begins at 3 s: a playhead dragged along the rail to its edge stands there.
   expect(start).toBeCloseTo(2.9, 2);
@@ -188,7 +186,7 @@ test('Raft is improvised on the wall: it waits at each edit, and the lanes get t
     await known(page);
     while (!(await sentence.innerText()).includes(words)) {
       const before = await sentence.innerText();
-      await button('Next').click();
+      await button('Next moment').click();
       await expect(sentence).not.toHaveText(before);
     }
   };
@@ -200,8 +198,8 @@ test('Raft is improvised on the wall: it waits at each edit, and the lanes get t
   await page.keyboard.press('2');
   const room = page.getByRole('application').locator('..');
   const first = await room.boundingBox();
-  await button('Split').click();
-  await button('Split off the leader and one follower').click();
+  for (const name of ['Partition', 'S4', 'S5', 'Split'])
+    await wallOf(page).locator('[data-tool-bar]').getByRole('button', { name, exact: true }).click();
   for (const name of ['S4', 'S1']) {
     await page.keyboard.press('1');
     await onStage(page, name).click();
@@ -266,6 +264,8 @@ for (const [width, height] of [
       await known(page);
       await page.keyboard.press('l');
       await expect(picture).toBeVisible();
+      await page.keyboard.press('5');
+      await expect(wall.getByRole('log')).toBeVisible();
       const box = await picture.boundingBox();
       await wall.getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowUp');
       await press(page, action);
@@ -295,6 +295,7 @@ test('an action waits for the clicker, which still turns the slides after a slid
   await page.goto('./#/topic/raft');
   await known(page);
   await tool(page, 'Present');
+  await press(page, 'History (5)');
   const sentence = page.getByTestId('moment');
   const slider = wallOf(page).getByRole('slider', { name: 'Servers' });
   const stepTo = async (words: RegExp) => {
@@ -341,6 +342,7 @@ for (const address of ['./', './#/topic/quorum', './#/failure/etcd-read-index'])
     const heading = await page.getByRole('heading', { level: 1 }).innerText();
     await tool(page, 'Present');
     await expect(wallOf(page)).toBeVisible();
+    await page.keyboard.press('5');
     await page.keyboard.press('Home');
     await expect.poll(() => time(page)).toBe(0);
     await wallOf(page).getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowUp');
@@ -370,6 +372,5 @@ for (const address of ['./', './#/topic/quorum', './#/failure/etcd-read-index'])
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(heading);
-    // A low column folds its settings.
     await expect(page.locator('[data-kind="slider"] input').first()).toHaveValue(value);
   });

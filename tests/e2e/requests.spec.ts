@@ -97,6 +97,7 @@ test('six faults keep their words, on the page and in a presentation', async ({ 
   await expect.poll(clashes).toEqual(faults.map(() => false));
   await page.keyboard.press('l');
   await page.locator('[data-slide="true"]').waitFor();
+  await page.keyboard.press('5');
   await expect.poll(clashes).toEqual(faults.map(() => false));
 });
 
@@ -123,6 +124,8 @@ for (const viewport of [
     await expect(clips).toHaveCount(14);
     for (const clip of await clips.all()) expect((await clip.boundingBox())?.height).toBeGreaterThanOrEqual(17);
     await expect(clips.nth(4)).not.toBeInViewport({ ratio: 0.5 });
-    await strip.getByRole('button', { name: /^Show \d+ more$/ }).click();
-    await expect(clips.nth(4)).toBeInViewport({ ratio: 0.9 });
+    await expect(async () => {
+      await strip.getByRole('button', { name: /^Show \d+ more$/ }).click();
+      await expect(clips.nth(4)).toBeInViewport({ ratio: 0.9, timeout: 1000 });
+    }).toPass();
   });

@@ -50,11 +50,15 @@ test('a stroke across the scene partitions the network of a paused run', async (
   await page.mouse.down();
   await page.mouse.move(x + 20, right.y - 60, { steps: 8 });
   await page.mouse.up();
-  await expect(page.locator('[data-main-stage]').getByText('side B', { exact: true })).toBeVisible();
+  await expect(page.locator('[data-main-stage]').getByText('side B', { exact: true }).first()).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   // Faster, because the player rests at each moment.
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('+');
-  await expect(onStage(page, 'S1')).toHaveAttribute('aria-label', /decision abort/);
+  const cut = page
+    .getByRole('log')
+    .getByRole('listitem')
+    .filter({ hasText: /Ledger.* cut off from .*Database 2/ });
+  await expect(cut).toContainText(/messages? (is|are) lost/);
 });
 
 test('the address of a figure that is gone opens the scene, and Export saves it', async ({ page }) => {

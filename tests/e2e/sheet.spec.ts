@@ -1,12 +1,13 @@
 /** A student copies a diagram onto the blank sheet. */
 import { objections } from './axe.ts';
 import { centre, drag, names, onLane, parts, press } from './diagram.ts';
-import { expect, known, test } from './lab.ts';
+import { expect, known, showTries, test } from './lab.ts';
 
 const verdict = (page) => page.locator('[data-drawn-verdict]');
 
 test('events and messages are drawn, moved and deleted, and stay where they are put', async ({ page }) => {
   await page.goto('./#/lamport/count-forward');
+  await showTries(page);
   await page.getByRole('link', { name: 'Draw your own diagram' }).click();
   await expect(page.getByRole('radio', { name: 'Diagram' })).toBeChecked();
   const dots = parts(page, 'dot');

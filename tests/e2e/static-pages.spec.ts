@@ -40,7 +40,6 @@ for (const [address, width, height, words] of everyOther([
   [RUN, 1366, 768, /^At 3 s the leader dies/],
   [RUN, 1920, 1080, /^Raft$/],
   [RUN, 390, 844],
-  // Its faults make the strip taller.
   ['./raft/figure-8/', 1366, 768],
   [TOPIC, 1366, 768, /^Raft$/],
   [TOPIC, 390, 844],

@@ -96,7 +96,7 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   await page.locator('[data-moment="2"]').click();
   const tops = await watchTop(page, '[role="dialog"] h2 button');
   await onStage(page, 'T1').click();
-  await more(page);
+  await page.getByRole('dialog').getByRole('button', { name: 'More…' }).click();
   await expect(page.getByRole('dialog')).toContainText('Coordinator waits');
   await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
   expect(await cutOff()).toEqual([]);

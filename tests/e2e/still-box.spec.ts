@@ -98,7 +98,7 @@ test('a topic and a ready run open with their own picture', async ({ page }) => 
   }
 });
 
-test('moments are dots that can be pressed, with one tab stop and one title', async ({ page }) => {
+test('moments are dots that can be pressed, with one tab stop', async ({ page }) => {
   await page.setViewportSize({ width: 290, height: 844 });
   await page.goto('./#/raft/leader-crashes~moment=1');
   const third = page.locator('[data-moment="3"]');
@@ -106,6 +106,5 @@ test('moments are dots that can be pressed, with one tab stop and one title', as
   await third.click();
   await expect(third).toHaveAttribute('data-dot', 'false');
   await expect(page.locator('[data-moment]:not([tabindex="-1"])')).toHaveCount(1);
-  await expect(page.locator('[data-moment] > :nth-child(2)').filter({ visible: true })).toHaveCount(1);
   await expectClean(page, '[data-strip]');
 });

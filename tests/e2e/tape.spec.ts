@@ -71,7 +71,7 @@ test('a program runs again when its fault is dragged, as it does in Node (needs 
   await clip.click();
   await page.getByRole('button', { name: /^Delete/ }).click();
   await expect(page.getByTestId('verdict')).toHaveText('Passed');
-  await press('Add a fault at the playhead');
+  await press('Other faults');
   await page.getByRole('dialog').getByRole('button', { name: 'n0', exact: true }).click();
   await expect(page.locator('code', { hasText: 'lightcone' })).toContainText('pause n0');
   await press('Undo my changes');

@@ -41,7 +41,7 @@ test('a system without timers rests at its closing slide, and says that it waits
   await expect(page.locator('[data-main-stage] :focus')).toBeVisible();
   await expect(page.getByTestId('moment').locator('[data-date]')).toHaveAttribute('data-date', /waits for you/);
   await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await page.getByRole('button', { name: 'Next moment', exact: true }).click();
   await slide.getByRole('button', { name: 'Go there' }).click();
   await expect(onStage(page, 'S1')).toBeVisible();
   await expect.poll(() => time(page)).toBeLessThan(0.5);

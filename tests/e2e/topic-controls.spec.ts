@@ -37,7 +37,7 @@ test('a double click is one press, which waits for a leader in view and can be t
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/raft/one-write~t=50');
   await known(page);
-  const actions = page.getByRole('group', { name: 'Actions', exact: true });
+  const actions = page.locator('[data-tool-bar]');
   await button(page, 'Write').dblclick();
   await button(page, 'Crash the leader').click();
   await expect(actions.getByRole('status')).toHaveText('Waiting for a leader');
@@ -77,11 +77,11 @@ test('the actions follow the example, and the inspector gives the focus back', a
   await expect(button(page, 'Inspect')).toBeFocused();
 });
 
-test('in a low window, every try is whole, and the settings’ rows have one height', async ({ page }) => {
+test('in a low window, the try is whole, and the settings’ rows have one height', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./#/topic/chain');
   await known(page);
-  await expect(page.locator('[data-answer-room] details li').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('[data-answer-room] ul > li').last()).toBeInViewport({ ratio: 0.99 });
   const rows = page.getByRole('group', { name: 'Settings', exact: true }).locator('[data-kind]');
   expect(new Set(await rows.evaluateAll((all) => all.map((row) => row.clientHeight))).size).toBe(1);
 });

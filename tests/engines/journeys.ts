@@ -145,9 +145,9 @@ describe.each(chosen)('%s', (_, start) => {
 
   it('acts with a topic’s controls, and moves the request on the strip', async () => {
     await open('#/topic/raft');
-    await hand.press('[role="switch"]', /^PreVote/);
-    await hand.press('[data-aside] button', /^Read$/);
-    const timeOfRead = `/@([\\d.]+m?s)_C\\d_read/.exec(location.hash.includes('preVote') ? location.hash : '')?.[1]`;
+    await hand.press('button', /^Clear the script/);
+    await hand.press('[data-tool-bar] button', /^Read$/);
+    const timeOfRead = `/@([\\d.]+m?s)_C\\d_read/.exec(location.hash.includes('write') ? '' : location.hash)?.[1]`;
     const before = await hand.until('the read', timeOfRead);
     await hand.until('the moments', `document.querySelector('section[data-events]') !== null`);
     const clip = await hand.find('[data-request]', /read/);

@@ -5,7 +5,7 @@ import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/add-faul
 import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
 import { jumpOffers } from '../../src/app/player/offers/clock-offers.ts';
 import { type EditPoint, faultOffer, type Offer } from '../../src/app/player/offers/offer.ts';
-import { processFaults, processRequests } from '../../src/app/player/offers/process-menu.ts';
+import { firstOffers, processFaults, processRequests } from '../../src/app/player/offers/process-menu.ts';
 import { adminOffers, requestOffers } from '../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
@@ -92,11 +92,11 @@ describe.each(labProtocols)('the controls of $id', (protocol) => {
   it('have the same three faults in the row of every process, and keep the others in its panel', () => {
     const point = pointOf(first, AT);
     for (const state of point.world.processes) {
-      const menu = [...processRequests(point, state), ...processFaults(point, state)];
+      const menu = [...processRequests(point, state), ...processFaults(point, state), ...firstOffers(point, state)];
       const all = [rareFaultOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state));
       const verbs = usualFaultOffers(point, state).map(({ title, verb = title }) => verb);
       expect(verbs.join()).toMatch(/^(Crash|Restart),(Pause|Resume),(Isolate|Reconnect)$/);
-      expect(menu.map(({ title }) => title)).toEqual(expect.arrayContaining(all.map(({ title }) => title)));
+      expect(menu.map(({ label }) => label)).toEqual(expect.arrayContaining(all.map(({ label }) => label)));
     }
   });
 

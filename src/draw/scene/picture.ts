@@ -38,8 +38,6 @@ export interface Picture {
   /** Frames of groups, walls, a hash ring. */
   readonly ground: readonly Shape[];
   readonly links: readonly DrawnLink[];
-  /** Whether this form draws healthy links too. */
-  readonly showsLinks?: boolean;
   readonly pointers: readonly Shape[];
   /** The processes, in any shape. */
   readonly cards: readonly DrawnCard[];

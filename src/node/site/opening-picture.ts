@@ -11,11 +11,9 @@ import { isOverTime } from '../../draw/scene/over-time.ts';
 import { sceneDrawing } from '../../draw/scene/scene-drawing.ts';
 import { sentenceAt } from '../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../draw/text.ts';
-import { rowCount, trackClips } from '../../draw/timeline/faults/fault-clips.ts';
 import { bareDrawer } from '../../media/illustrator.ts';
 import { groupedDepartures } from '../../story/departures.ts';
 import { drawingIdOf, figureNamed, figureTitles, isScene } from '../../story/figure-titles.ts';
-import { originOf } from '../../story/origin.ts';
 import { type StepViews, viewsOfStep } from '../../teach/lesson/figures-of-step.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
 import { firstQuestionAt, startOf } from '../../teach/lesson/step-times.ts';
@@ -29,14 +27,12 @@ type Screen = (typeof SCREENS)[number];
 
 /** The player's room in those windows for the picture and what `takenHeight` counts, px. */
 const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
-  wide: { width: 1011, height: 678, sentence: 68 },
-  large: { width: 1480, height: 990, sentence: 86 },
-  narrow: { width: 390, height: 508, sentence: 82 },
+  wide: { width: 1014, height: 546, sentence: 79 },
+  large: { width: 1480, height: 858, sentence: 105 },
+  narrow: { width: 390, height: 493, sentence: 112 },
 };
-/** A lesson's sentence is smaller. On a phone it has none, and its text takes about this much more from the picture. */
-const LESSON = { sentence: 55, phoneText: 25 };
-/** The strip around its fault track, and that track's rows. */
-const STRIP = { aroundTrack: 37, row: 18, leastRows: 3, mostRows: 4 };
+/** What a lesson takes from the picture: with a sentence, without one, and on a phone, where it has none but its text. */
+const LESSON = { sentence: 114, views: 82, phoneText: 70 };
 /** The flaws' text: the room beside it, and its heights. */
 const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };
 
@@ -74,24 +70,15 @@ export function flawsOf(run: PicturedRun): ReturnType<typeof groupedDepartures> 
   return isAsked(run) ? [] : groupedDepartures(run.simulation);
 }
 
-/** The lab's strip without `--footer-height`, in a window that has it within its height. */
-export function stripHeight(run: PicturedRun): number {
-  const { preparedFaults = [], original } = originOf(run.simulation);
-  // A lesson opens without its faults.
-  const rows = run.lesson ? 0 : rowCount(trackClips(preparedFaults, original?.duration ?? 0));
-  return STRIP.aroundTrack + Math.min(Math.max(rows, STRIP.leastRows), STRIP.mostRows) * STRIP.row;
-}
-
-/** By the sentence, the flaws and the strip. */
+/** By the sentence and the flaws. */
 function takenHeight(run: PicturedRun, screen: Screen): number {
-  const texts = textHeight(run, screen) + flawsHeight(run, ROOM[screen].width);
-  return screen === 'narrow' ? texts : texts + stripHeight(run);
+  return textHeight(run, screen) + flawsHeight(run, ROOM[screen].width);
 }
 
 function textHeight({ lesson }: PicturedRun, screen: Screen): number {
   if (lesson === undefined) return ROOM[screen].sentence;
   if (screen === 'narrow') return LESSON.phoneText;
-  return opensWithSentence(lesson) ? LESSON.sentence : 0;
+  return opensWithSentence(lesson) ? LESSON.sentence : LESSON.views;
 }
 
 function flawsHeight(run: PicturedRun, width: number): number {

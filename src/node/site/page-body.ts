@@ -13,14 +13,7 @@ import { drawBlocks } from '../../prose/markup.tsx';
 import { withNames } from '../../story/names.ts';
 import { asPageLink } from '../../teach/page-links.ts';
 import { type Html, html } from './html.ts';
-import {
-  flawsOf,
-  type OpeningPicture,
-  openingPicture,
-  openingSentence,
-  SCREENS,
-  stripHeight,
-} from './opening-picture.ts';
+import { flawsOf, type OpeningPicture, openingPicture, openingSentence, SCREENS } from './opening-picture.ts';
 import type { PageLink, Part, PicturedRun, SitePage } from './site-page.ts';
 
 const TOPICS: PageLink = { route: '#/topics', title: strings.topics };
@@ -58,7 +51,7 @@ function playerHtml(run: PicturedRun, title: string): Html {
     (screen) => html`<div class="${screen}">${svgOf(openingPicture(run, screen), title)}</div>`,
   );
   const flaws = flawsOf(run).map(({ label, text }) => html`<strong>${label}</strong> ${text} `);
-  return html`<figure class="player" style="--strip: ${stripHeight(run)}px">
+  return html`<figure class="player">
 ${sentence !== undefined && html`<figcaption><p style="--ems: ${ems}">${sentence}</p></figcaption>`}
 <div data-first-picture>${pictures}</div>
 ${flaws.length > 0 && html`<p class="flaw">${flaws}</p>`}

@@ -6,6 +6,7 @@ export const controls = (): Controls => ({
   actions: [{ request: 'write' }, { request: 'read' }, { fault: 'crash leader', title: strings.crashTheLeader }],
   settings: [
     { count: 'S', title: strings.servers, range: { from: 3, to: 9, step: 1 } },
+    { option: 'electionTimeout', range: { from: 30_000, to: 600_000, step: 10_000 } },
     {
       option: 'reads',
       labels: {
@@ -16,6 +17,5 @@ export const controls = (): Controls => ({
         'any-follower': strings.readsFromAnyServer,
       },
     },
-    { option: 'preVote' },
   ],
 });

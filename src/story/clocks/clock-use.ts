@@ -6,7 +6,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { ACTS_AND_INPUTS, haveSame } from '../effects/reach-of-change.ts';
-import { type Allowance, extraRun } from '../extra-run.ts';
+import { type Allowance, extraRun, RUN_WORK } from '../extra-run.ts';
 import { contentOf } from '../path/alignment.ts';
 
 /** `stamps`: the time of day only ends up in messages. `timers` includes other durations on the monotonic clock. */
@@ -25,6 +25,17 @@ export function* clockUse(run: Simulation, process: ProcessId, allowance: Allowa
   const drifts = [9_000_000, -900_000].map((ppm): readonly Fault[] => [{ kind: 'drift', process, ppm, at: 0 }]);
   const change = yield* largestChange(run, drifts, allowance);
   return change && (change === 'none' ? 'none' : 'timers');
+}
+
+/** Whether a jump of anyone's clock changes the run. undefined: that is not known. */
+export function* readsTimeOfDay(run: Simulation): Pieces<boolean | undefined> {
+  if (run.status !== 'finished') return run.protocol.readsClock ? undefined : false;
+  const allowance = { left: 4 * RUN_WORK };
+  for (const process of run.trace.lanes) {
+    const use = yield* wallClockUse(run, process, allowance);
+    if (use !== 'none') return use && true;
+  }
+  return false;
 }
 
 export function* wallClockUse(

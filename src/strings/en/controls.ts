@@ -12,12 +12,8 @@ export const computingTheRun = 'Computing the run';
 export const percentComputed = (percent: number) => `${percent} % computed`;
 export const stopComputing = 'Stop computing';
 export const continueComputing = 'Continue computing';
-export const split = 'Split';
-export const healAll = 'Heal all';
-export const howToPartition = 'Drag a line between processes to split the network.';
 export const howToCompare = 'Click an event, then Shift-click another to compare them.';
 export const howToCompareStamps = 'Press two events to compare them.';
 export const howToCompareByTouch = 'Touch and hold an event to compare it with another.';
 
-export const howToPress = 'Press any process, link or message.';
-export const howToPressWithoutLinks = 'Press any process or message.';
+export const howToPress = 'Press any process or message in the picture.';

@@ -10,3 +10,4 @@ export const cutTheNetworkInTwo = 'Cut the network in two';
 export const loseMessages = 'Lose one message in five';
 export const restartFollows = 'A restart follows.';
 export const restartFollowsAfter = (time: string) => `A restart follows after ${time}.`;
+export const aboutThisRun = 'About this run';

@@ -73,7 +73,7 @@ export const processes = 'Processes';
 export const seed = 'Seed';
 export const requests = 'Requests';
 export const howToAddFaults =
-  'To add a fault, go to the moment that you want. Then press a process or a message in the picture. A message also offers its link. You can drag faults on their track.';
+  'To add a fault, go to the moment that you want. Then use a tool below the picture, or press a process or a message in it. You can drag faults on their track.';
 export const howToAddRequests = 'Press a client in the picture to send a request, or edit the scenario.';
 export const youHaveFinished = 'You have finished this lesson.';
 export const whatToRemember = 'What to remember';

@@ -63,9 +63,6 @@ export const isDown = (process: string) => `${process} is down.`;
 export const isNotDown = (process: string) => `${process} is not down.`;
 export const isPaused = (process: string) => `${process} is paused.`;
 export const healThePartition = 'Heal the partition';
-export const splitTheNetwork = 'Split the network';
-export const splitOffLeader = 'Split off the leader alone';
-export const splitOffLeaderAndFollower = 'Split off the leader and one follower';
 export const splitOffWith = (process: string) => `Split off with ${process}`;
 export const joinSide = (processes: string) => `Move to the side of ${processes}`;
 export const changesSides = (process: string) => `${process} changes sides`;
@@ -150,3 +147,6 @@ export const onlyOneMaySend = (client: string, setting: string) =>
   `Only ${client} may do that while the setting “${setting}” is on.`;
 export const timeOut = 'Time out';
 export const noTimeout = (process: string) => `${process} is not waiting for a timeout.`;
+export const rareActions = 'Other actions';
+export const messageAddress = 'address';
+export const delayThatLong = 'Delay that long';

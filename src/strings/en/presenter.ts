@@ -32,3 +32,5 @@ export const penP = 'Pen (P)';
 export const thisPageWasOpened = 'This page was opened from disk. Phones can open the lab only from a server.';
 export const thisRunIsTooLong = 'This run is too long for a QR code. Send its link instead.';
 export const whatWasDrawn = 'What was drawn';
+export const history5 = 'History (5)';
+export const historyHint = 'Shows the history and the settings beside the picture';

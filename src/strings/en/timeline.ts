@@ -12,7 +12,6 @@ export const timeSpan = (trace: string, trace2: string) => `${trace} to ${trace2
 export const timeline = 'Timeline';
 export const yourMove = 'What happens next is your choice.';
 export const shownWithTheAnswer = 'What happens now is shown with the answer.';
-export const addAFault = 'Add a fault at the playhead';
 export const playheadOutside = (at: string, after: boolean) =>
   `Playhead at ${at}, ${after ? 'after' : 'before'} the visible part`;
 export const summary = (processes: number, clients: number, span: string, events: number, faults: number | undefined) =>

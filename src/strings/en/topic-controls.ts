@@ -16,7 +16,6 @@ export const varies = 'varies';
 export const setTo = (setting: string, value: string) => `${setting}: ${value}`;
 export const needs = (setting: string) => `This has an effect only with ${setting}.`;
 export const actsAt = (process: string) => `${process} is selected.`;
-export const pressAProcess = 'To choose where, press a process first.';
 export const deselect = 'Deselect';
 export const nobodyIs = (role: string) => `No process is “${role}”.`;
 export const isOver = 'That does not happen again in this run. Start again, and press earlier.';

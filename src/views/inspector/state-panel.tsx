@@ -100,7 +100,7 @@ function Process({ process, name, protocol, lanes, at, open, onToggle }: Process
       </h3>
       {open && (
         <div className={styles.body}>
-          <Facts description={description} crashed={process.status === 'crashed'} />
+          <ProcessFacts process={process} protocol={protocol} />
           <Clock process={process} at={at} />
           <Timers process={process} protocol={protocol} at={at} />
           {/* A process that keeps a clock of its own has it among its facts. */}
@@ -118,6 +118,10 @@ function stateText({ status, timers }: ProcessState, at: number): string {
   if (status !== 'up') return status === 'crashed' ? strings.down : strings.paused;
   const next = timers.reduce<number | undefined>((first, { dueAt }) => Math.min(first ?? dueAt, dueAt), undefined);
   return next === undefined ? '' : strings.msLeft(Math.max(0, (next - at) / 1000).toFixed(0));
+}
+
+export function ProcessFacts({ process, protocol }: Pick<ProcessProps, 'process' | 'protocol'>) {
+  return <Facts description={descriptionOf(protocol, process.snapshot)} crashed={process.status === 'crashed'} />;
 }
 
 interface FactsProps {

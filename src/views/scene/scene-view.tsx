@@ -190,8 +190,6 @@ function Drawing(props: DrawingProps) {
         strings.sceneOf(picture.cards.length) + (props.placing && picture.movable ? ` ${strings.moveKeys}` : '')
       }
       data-pointing={hover !== undefined && stroke === undefined ? '' : undefined}
-      data-shows-links={picture.showsLinks && picture.links.some(({ isSeen }) => isSeen)}
-      data-can-slice={picture.cards.length > 1 && !picture.timeAxes?.length}
       onKeyDown={(event) => (event.shiftKey ? moveByKey(event, active, picture, props.placing) : onKeyDown(event))}
       onKeyUp={onKeyUp}
       {...handlers}

@@ -12,6 +12,8 @@ interface Presenting {
   readonly details: boolean;
   /** The screen is blacked out. */
   readonly blank: boolean;
+  /** The history and the settings stand beside the picture. */
+  readonly history: boolean;
   /** The link of the run fills the screen as a QR code. */
   readonly code: boolean;
   /** Dragging draws on the figure. */
@@ -20,6 +22,7 @@ interface Presenting {
 
 export const usePresenting = create<Presenting>(() => ({
   details: false,
+  history: false,
   blank: false,
   code: false,
   pen: false,

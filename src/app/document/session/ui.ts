@@ -25,6 +25,8 @@ export interface Ui {
   /** The text in the palette's field. */
   readonly searchText: string;
   readonly popover: OpenPopover | undefined;
+  /** An armed tool. It takes the presses in the picture, and has `chosen` these processes so far. */
+  readonly aim?: { readonly chosen: readonly ProcessId[]; readonly press: (target: Target) => void } | undefined;
   readonly tab: string;
   /** The Scenario tab is about to open at its settings, below the text. */
   readonly showsSettings?: boolean;
@@ -84,7 +86,7 @@ export interface OpenPopover {
 export type PopoverTarget =
   | Target
   | { readonly kind: 'add-fault'; readonly at: number }
-  | { readonly kind: 'cast' | 'split' }
+  | { readonly kind: 'cast' }
   | { readonly kind: 'diagram'; readonly part?: DiagramPart }
   /** The editor of the moment at the playhead. `about`: what a note is about to be pinned to. */
   | { readonly kind: 'moment'; readonly about?: MarkTarget };
@@ -176,10 +178,12 @@ export function focusOpener(): void {
   if (lost && (opener instanceof HTMLElement || opener instanceof SVGElement)) opener.focus({ preventScroll: true });
 }
 
-/** No popover opens when the press answers a lesson's question. */
+/** No popover opens when the press is for an armed tool, or answers a lesson's question. */
 export function openPopover(target: PopoverTarget, anchor: Anchor): void {
-  const { asking } = useUi.getState();
-  if (asking === undefined || asking === 'choice' || asking === 'later')
+  const { asking, aim } = useUi.getState();
+  const { kind } = target;
+  if (aim && (kind === 'process' || kind === 'link' || kind === 'message' || kind === 'event')) aim.press(target);
+  else if (asking === undefined || asking === 'choice' || asking === 'later')
     useUi.setState({ popover: { target, anchor } });
 }
 

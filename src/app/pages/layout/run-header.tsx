@@ -1,19 +1,22 @@
 /** The header above a run: where it is, and the actions on the whole run. */
 
-import { Redo2, Share2, Undo2 } from 'lucide-react';
+import { Presentation, Redo2, Share2, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
 import { toolsMenu } from '#strings/shell.ts';
+import { present } from '#strings/workbench.ts';
 import { editTitle } from '../../../store/name-edits.ts';
 import { listedTitle, shownTitle } from '../../../story/title.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
+import { EMBEDDED } from '../../base/browser/embed.ts';
 import { Button, IconButton } from '../../base/controls/button.tsx';
 import { LabelledMenu } from '../../base/controls/menu-button.tsx';
 import { showsRun, useOpen } from '../../document/open/open.ts';
 import { useSaveOnLeave } from '../../document/saving/open-fields.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { openShare } from '../../document/session/ui.ts';
+import { presentWork } from '../../tools/commands/commands.ts';
 import styles from './header.module.css';
 import { Header } from './header.tsx';
 
@@ -43,8 +46,14 @@ export function RunHeader({ children }: { readonly children?: ReactNode }) {
             </>
           )}
           <LabelledMenu label={toolsMenu} Menu={Tools} />
-          <Button aria-label={strings.share} onClick={() => openShare()}>
-            <Share2 size={16} className={styles.short} aria-hidden="true" />
+          {!EMBEDDED && (
+            <Button className={styles.present} onClick={presentWork}>
+              <Presentation size={16} aria-hidden="true" />
+              {present}
+            </Button>
+          )}
+          <Button look="primary" className={styles.share} aria-label={strings.share} onClick={() => openShare()}>
+            <Share2 size={16} aria-hidden="true" />
             <span className={styles.long}>{strings.share}</span>
           </Button>
         </>

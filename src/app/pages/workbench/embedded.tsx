@@ -10,10 +10,9 @@ import { withPlayhead } from '../../../core/scenario/link/link-view.ts';
 import { isPastEnd } from '../../../store/live.ts';
 import { runTitle } from '../../../story/title.ts';
 import shared from '../../../views/ui/controls.module.css';
-import { extra, lazy } from '../../../views/ui/lazy.tsx';
+import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
-import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { useSession, useWithPlayhead } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -26,10 +25,6 @@ import styles from './embedded.module.css';
 import { leaveFocusToHost, leaveScrollingToHost, playOnlyInView } from './host-page.ts';
 
 const Lesson = lazy(async () => (await import('./embedded-lesson.tsx')).EmbeddedLesson);
-const Actions = extra(async () => (await import('../../player/controls/topic-controls.tsx')).TopicActions);
-
-/** The row below the picture has room for the topic's actions beside the answer, and the choice of a view if it has one. */
-const ROOM_FOR_ACTIONS = `(min-width: ${EMBEDDED_VIEW ? 900 : 1100}px)`;
 
 /** `children`: the page of a lesson. They are not rendered for a run. */
 export function Embedded({ children }: { readonly children: ReactNode }) {
@@ -49,7 +44,6 @@ function Run() {
   const protocol = useSession((state) => state.simulation.protocol);
   const link = isEdited || isPastEnd({ scenario }) ? encodeLink(scenario, protocol) : currentHash();
   const [hasDetails, setDetails] = useState(() => useUi.getState().tab === 'code');
-  const hasActions = useMediaQuery(ROOM_FOR_ACTIONS) && !hasDetails && protocol.controls !== undefined;
   const toggleDetails = () => {
     flushSync(() => setDetails(!hasDetails));
     revealAside();
@@ -61,14 +55,9 @@ function Run() {
       <Player
         view={EMBEDDED_VIEW && { pane: EMBEDDED_VIEW === 'figure' ? 'stage' : EMBEDDED_VIEW }}
         aside={hasDetails && <Column about={<AboutRun />} />}
-        tools={
-          <>
-            {hasActions && <Actions className={styles.actions} />}
-            <UndoChanges />
-          </>
-        }
         actions={
           <>
+            <UndoChanges />
             <button
               type="button"
               className={`${shared.button} ${styles.guide}`}

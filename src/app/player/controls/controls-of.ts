@@ -31,12 +31,3 @@ export function titleOfAction(run: Subject, action: ControlAction): string {
   const usual = request === 'write' ? strings.write : request === 'read' ? strings.read : String(request);
   return withNames(run, action.title ?? usual);
 }
-
-/** Whether it matters which process is selected. */
-export function isAimed({ protocol, scenario }: Subject, action: ControlAction): boolean {
-  const text = 'request' in action ? action.request : action.fault;
-  if (typeof text === 'function') return true;
-  const [op = ''] = text.split(' ');
-  if (!('request' in action) || scenario.clients.includes(op)) return false;
-  return scenario.clients.length > 1 || (protocol.entryPoints?.(op, scenario).length ?? 0) > 1;
-}

@@ -81,6 +81,21 @@ function ofOption({ protocol, scenario }: Subject, setting: OptionSetting): Show
     return { ...shown, kind: 'menu', choices, value: varies ? -1 : values.indexOf(value), set };
   }
   const { from, to, step } = present(range, `a range for ${option.id}`);
+  if (typeof value === 'object') {
+    // The slider moves the shortest time, and the longest keeps its proportion.
+    const [low, high] = value;
+    const scaled = (one: number) => [one, low === 0 ? one : Math.round((high * one) / low)] as const;
+    const textOf = (one: number) => optionText(option, scaled(one)).replace(/ (\S+)(–.* \1)$/, '$2');
+    return {
+      ...shown,
+      kind: 'slider',
+      value: low,
+      range: { from, to, step },
+      textOf,
+      set: (one) => setTo(scaled(one)),
+      varies,
+    };
+  }
   const ceiling = ceilingOf(option, scenario.processes);
   const unit = option.unit === undefined ? '' : ` ${option.unit}`;
   return {

@@ -5,13 +5,12 @@ const parts = () => import('./around-picture.ts');
 
 /** This one reports it if the file cannot be loaded. */
 export const FlawBand = lazy(async () => (await parts()).FlawBand);
-export const FAULTS = {
-  Track: extra(async () => (await parts()).StripFaults),
-  Add: extra(async () => (await parts()).AddFault),
-} as const;
+export const StripFaults = extra(async () => (await parts()).StripFaults);
 export const RailLayers = extra(async () => (await parts()).RailLayers);
 export const ViewSwitch = extra(async () => (await parts()).ViewSwitch);
+/** Nothing waits for it, because it has its room from the start. */
+export const ToolBar = extra(async () => (await import('../tool-bar/tool-bar.tsx')).ToolBar);
 
 export function preloadLaterParts(): Promise<unknown> {
-  return Promise.all([FlawBand, FAULTS.Track, FAULTS.Add, RailLayers, ViewSwitch].map((part) => part.preload()));
+  return Promise.all([FlawBand, StripFaults, RailLayers, ViewSwitch].map((part) => part.preload()));
 }

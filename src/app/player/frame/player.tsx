@@ -1,11 +1,10 @@
-/** The player, which shows every run: a sentence, a figure and the strip of moments. It fills its container. */
+/** The player, which shows every run: a sentence, a picture, the bar of tools and the strip. It fills its container. */
 
-import { type ComponentProps, type ElementType, type ReactNode, useContext, useEffect, useRef, useState } from 'react';
+import { type ComponentProps, type ElementType, type ReactNode, useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { Size } from '../../../core/base/geometry.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
-import { ToolsPlace } from '../../../views/timeline/tools-place.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { Enlarged } from '../../../views/ui/enlarged.tsx';
@@ -21,6 +20,7 @@ import { ShowsPress } from '../../document/session/use-selected.ts';
 import { DiagramBar, DiagramHint, PlayerDiagram } from '../diagram/lazy-parts.ts';
 import { WithClipEffects } from '../effects/clip-effects.tsx';
 import { PathView } from '../effects/lazy-path.tsx';
+import { RowsAfterEdit } from '../history/after-first-edit.tsx';
 import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { Drawing } from '../picture/drawing.tsx';
 import { useBackToPlot } from '../picture/opened-dot.ts';
@@ -29,16 +29,18 @@ import { TimelineCard } from '../picture/timeline-card.tsx';
 import { useEventSentence } from '../picture/use-event-sentence.tsx';
 import { type FixedView, useView, type View } from '../picture/use-view.ts';
 import { Strip, type StripProps } from '../strip/strip.tsx';
+import { AfterPicture } from './after-picture.tsx';
 import { Divider } from './divider.tsx';
 import { EventSteps } from './event-steps.tsx';
-import { FAULTS, FlawBand, RailLayers, ViewSwitch } from './later-parts.ts';
-import { PictureFooter } from './picture-footer.tsx';
+import { FlawBand, RailLayers, StripFaults, ToolBar, ViewSwitch } from './later-parts.ts';
 import styles from './player.module.css';
-import { Beside, SlideFooter } from './slide-parts.tsx';
+import { PressHint } from './press-hint.tsx';
 
-export interface PlayerProps extends Omit<StripProps, 'faults'> {
+export interface PlayerProps extends StripProps {
   /** False: no fault track. */
   readonly hasFaults?: boolean | undefined;
+  /** The bar of tools. By default it comes with the fault track. */
+  readonly hasTools?: boolean | undefined;
   readonly className?: string | undefined;
   /** Makes the player the page's main element. */
   readonly main?: ComponentProps<'main'> | undefined;
@@ -66,7 +68,7 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly below?: ReactNode;
   /** Shown instead of the moment's sentence; false: none. */
   readonly sentence?: ReactNode;
-  /** Buttons in the row below the picture. */
+  /** Buttons below the choice of the view. */
   readonly tools?: ReactNode;
 }
 
@@ -82,9 +84,6 @@ const OverPicture = extra(async () => (await import('../marks/over-picture.tsx')
 
 /** A player of this size has room for a full figure above the timeline, px. */
 const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
-
-/** A wider player has the timeline's tools in the strip's row of controls, px. */
-const ROOM_FOR_TOOLS = 900;
 
 export function Player({ className, main, isOpen = true, aside, divider, after, ...props }: PlayerProps) {
   const box = useRef<HTMLDivElement>(null);
@@ -127,7 +126,7 @@ interface PartsProps extends PlayerProps, Partial<Size> {
 
 function Parts(props: PartsProps) {
   const { pictureScale, sentence, tools, span, actions, onStep, expectsFaults, isSlide, hasAside } = props;
-  const { width = 0, height = 0, hasFaults = true } = props;
+  const { width = 0, height = 0, hasFaults = true, hasTools = hasFaults } = props;
   const path = useUi((state) => state.path);
   const picture = path ? <PathView answer={path} /> : props.picture;
   useShownPlayer();
@@ -139,25 +138,11 @@ function Parts(props: PartsProps) {
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || (width > 0 && <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />);
-  const hasAnswer = !hasAside || props.isReading === true;
-  const isOneRow = !isSlide && !hasAnswer && !isMany && !view.hasDiagram;
-  const [toolsPlace, setToolsPlace] = useToolsPlace(isOneRow && width > ROOM_FOR_TOOLS);
-  const footer = (
-    <PictureFooter
-      hasAnswer={hasAnswer}
-      isPressable={!picture && !isMany}
-      hasButtons={hasSwitch}
-      canCompare={hasTimeline}
-      hint={view.hasDiagram && <DiagramHint />}
-    >
-      {hasSwitch && !path && <ViewSwitch {...view} />}
-      {hasTimeline && onStep !== false && <EventSteps span={span} />}
-      {hasTimeline && <div ref={setToolsPlace} className={styles.timelineTools} />}
-      {tools}
-    </PictureFooter>
-  );
+  const isEditable = useSession(({ recording }) => recording?.readOnly === undefined) && hasTools;
+  // A presented run has its history behind a key.
+  const hasRows = props.isReading === true || (isSlide ? onStep !== undefined : !hasAside);
   return (
-    <ToolsPlace value={toolsPlace}>
+    <>
       <Question />
       <section
         className={styles.card}
@@ -165,28 +150,53 @@ function Parts(props: PartsProps) {
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
         {props.above}
-        <ShowsPress value>{words && path === undefined && <Head>{words}</Head>}</ShowsPress>
+        <div className={styles.head}>
+          <ShowsPress value>{words && path === undefined && <Head>{words}</Head>}</ShowsPress>
+          {(!isSlide || tools) && (
+            <div className={styles.views} data-has-switch={hasSwitch}>
+              {hasSwitch && !path && <ViewSwitch {...view} />}
+              {hasTimeline && !isSlide && onStep !== false && <EventSteps span={span} />}
+              {tools}
+            </div>
+          )}
+        </div>
         <WayBack />
-        <Beside column={props.beside}>
+        <div className={styles.beside}>
+          {props.beside}
           <div className={styles.picture} data-figure>
             <Scaled scale={isMany ? undefined : pictureScale}>{drawn}</Scaled>
             <Marks {...view} />
           </div>
-        </Beside>
+        </div>
         <FailureBoundary what={strings.playback}>{!props.picture && !isMany && <FlawBand />}</FailureBoundary>
+        {view.hasDiagram && !picture && !isSlide && (
+          <p className={styles.diagramHint}>
+            <DiagramHint />
+          </p>
+        )}
         <DragAnswer />
-        {isSlide && <SlideFooter hasAnswer={!props.beside}>{tools}</SlideFooter>}
+        {hasRows && (
+          <div className={styles.answerRoom}>
+            <RowsAfterEdit />
+          </div>
+        )}
         {props.below}
       </section>
+      {(isEditable || expectsFaults) && (
+        <div className={styles.tools}>
+          <AfterPicture>{isEditable && <ToolBar />}</AfterPicture>
+        </div>
+      )}
       <div className={styles.strip} data-strip>
         <Strip
-          {...{ span, actions, onStep, expectsFaults, isOneRow }}
-          faults={hasFaults ? FAULTS : undefined}
+          {...{ span, actions, onStep, expectsFaults }}
+          isBrief={isSlide && onStep === undefined && !props.beside}
+          Faults={hasFaults ? StripFaults : undefined}
           Layers={RailLayers}
-          footer={!isSlide && footer}
+          hint={!view.hasDiagram && !picture && !isMany && <PressHint canCompare={hasTimeline} />}
         />
       </div>
-    </ToolsPlace>
+    </>
   );
 }
 
@@ -202,13 +212,6 @@ function Scaled({ scale, children }: { readonly scale: number | undefined; reado
       )}
     </ShowsPress>
   );
-}
-
-/** Without room in the strip, the timeline's tools stay where the page has them. */
-function useToolsPlace(hasRoom: boolean) {
-  const usual = useContext(ToolsPlace);
-  const [place, setPlace] = useState<HTMLElement | null>(null);
-  return [hasRoom ? place : usual, setPlace] as const;
 }
 
 function useSentence(given: ReactNode, { pane, figure }: View): ReactNode {

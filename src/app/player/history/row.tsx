@@ -75,7 +75,7 @@ export const Row = memo(function Row(props: RowProps) {
       </button>{' '}
       <Icon className={styles.icon} size={20} aria-hidden="true" />
       <span id={id} className={styles.words}>
-        <Unbroken text={text} /> {times > 1 && <small>{atLeastTimes(times)}</small>}
+        <Unbroken text={text} /> {times > 1 && <small>({atLeastTimes(times)})</small>}
         {fate && <small data-tone={tone}>{fate}</small>}
       </span>{' '}
       {note && <p>{note}</p>}

@@ -44,11 +44,14 @@ function firstUse({ workload }: Scenario, client: ProcessId, op: string) {
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** 1, 2, 3, whoever writes, after the numbers of the writes without a value. A run that writes words gets a, b, c. */
-function nextValue({ workload }: Scenario): string {
+export function nextValue({ workload }: Scenario): string {
   const writes = workload.filter(({ op }) => op === 'write' || op === 'append' || op === 'cas');
   const taken = writes.flatMap(({ value }) => value ?? []);
   const letter = [...LETTERS].find((one) => !taken.includes(one));
   if (letter !== undefined && /^[a-z]+$/i.test(taken[0] ?? '')) return letter;
+  // Prices and the like keep their form: $10, $12, $13.
+  const [, unit, last] = /^(\D+)(\d{1,9})$/.exec(taken.at(-1) ?? '') ?? [];
+  if (unit !== undefined) return `${unit}${Number(last) + 1}`;
   let value = writes.reduce((sum, one) => sum + (one.value === undefined ? countOperations(one) : 0), 1);
   while (taken.includes(String(value))) value += 1;
   return String(value);

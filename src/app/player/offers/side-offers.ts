@@ -19,13 +19,6 @@ export function splitOffer(point: EditPoint, side: readonly ProcessId[], title?:
   return groups.some(({ length }) => length === 0) ? { ...offer, obstacle: strings.needsTwoSides } : offer;
 }
 
-export function leaderSplitOffers(point: EditPoint, leader: ProcessId): readonly Offer[] {
-  return [
-    ...pairsWith(point, leader).map((pair) => splitOffer(point, pair, strings.splitOffLeaderAndFollower)),
-    splitOffer(point, [leader], strings.splitOffLeader),
-  ];
-}
-
 /** In a whole network a server can be split off. In a split one, any process can change sides. */
 export function sideOffers(point: EditPoint, process: ProcessId): readonly Offer[] {
   const partitions = partitionsAt(point.scenario.faults, point.world.at);

@@ -1,8 +1,8 @@
 /** The faults that a process or a link offers. */
 
-import { healAll } from '#strings/controls.ts';
 import * as faults from '#strings/faults.ts';
 import * as strings from '#strings/popover.ts';
+import { healAll } from '#strings/tool-bar.ts';
 import { lengthText } from '../../../core/base/words.ts';
 import type { Fault, ProcessId } from '../../../core/model/scenario.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
@@ -19,29 +19,30 @@ const SHORT_PAUSE = 1_000_000;
 
 /** Always these three, in this order. `state` is from when the row opened, so that Crash does not turn into Restart. */
 export function usualFaultOffers(point: EditPoint, { id: process, status }: ProcessState): readonly Offer[] {
-  return [
-    status === 'crashed'
-      ? restartOffer(point, process)
-      : faultOffer(point, strings.crash, { kind: 'crash', process, at: point.at }),
-    pauseOffer(point, process),
-    isolateOffer(point, process),
-  ];
+  return [crashOffer(point, process, status === 'crashed'), pauseOffer(point, process), isolateOffer(point, process)];
+}
+
+/** Crashes the process, or restarts it if it is down. */
+export function crashOffer(point: EditPoint, process: ProcessId, isDown = hasCrashed(point, process)): Offer {
+  return isDown
+    ? restartOffer(point, process)
+    : faultOffer(point, strings.crash, { kind: 'crash', process, at: point.at });
+}
+
+function hasCrashed({ world }: EditPoint, process: ProcessId): boolean {
+  return world.processes.some(({ id, status }) => id === process && status === 'crashed');
 }
 
 export function rareFaultOffers(point: EditPoint, { id: process, status, client }: ProcessState): readonly Offer[] {
   const { at, protocol, scenario } = point;
   const brief = strings.forTime(strings.pause, lengthText(SHORT_PAUSE));
   const briefPause = faultOffer(point, brief, { kind: 'pause', process, at, until: at + SHORT_PAUSE });
-  const hasOtherCuts = activeFaults(point).some(
-    (one) => one.kind === 'cut' || (one.kind === 'isolate' && one.process !== process),
-  );
   const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
   return [
     ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
     ...(client ? [] : [faultOffer(point, strings.wipe, { kind: 'wipe', process, at })]),
     ...(client ? [] : [slowOffer(point, process)]),
     ...endOffers(point, strings.healThePartition, ({ kind }) => kind === 'partition'),
-    ...(hasOtherCuts ? healAllOffers(point) : []),
     ...lies.map((behaviour) => {
       const accident = protocol.accidents?.[behaviour];
       const title = accident ? strings.damage(accident) : strings.misbehave(behaviour);
@@ -103,11 +104,19 @@ export function timerOffers(point: EditPoint, state: ProcessState): readonly Off
 }
 
 /** Cuts the link, or heals it if it is cut. */
-export function cutOffer(point: EditPoint, from: ProcessId, to: ProcessId, title: string = strings.cut): Offer {
+export function cutOffer(
+  point: EditPoint,
+  from: ProcessId,
+  to: ProcessId,
+  title: string = strings.cut,
+  bothWays = true,
+): Offer {
   const isOnLink = (fault: Fault) =>
-    fault.kind === 'cut' && [from, to].every((id) => [fault.from, fault.to].includes(id));
+    fault.kind === 'cut' &&
+    [from, to].every((id) => [fault.from, fault.to].includes(id)) &&
+    (bothWays || fault.bothWays || fault.from === from);
   const [heal] = endOffers(point, strings.heal, isOnLink);
-  return heal ?? faultOffer(point, title, { kind: 'cut', from, to, bothWays: true, at: point.at });
+  return heal ?? faultOffer(point, title, { kind: 'cut', from, to, bothWays, at: point.at });
 }
 
 export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): readonly Offer[] {
@@ -136,9 +145,15 @@ function sideOf(fault: Fault, process: ProcessId): number {
   return fault.kind === 'partition' ? fault.groups.findIndex((group) => group.includes(process)) : -1;
 }
 
-/** Empty if no link is cut. */
+/** Ends what holds up a process or a link. Clocks and lies stay. Empty if there is no such fault. */
 export function healAllOffers(point: EditPoint): readonly Offer[] {
-  return endOffers(point, healAll, cutsLinks);
+  const canRestart = (process: ProcessId) =>
+    point.scenario.model.process !== 'crash-stop' && hasCrashed(point, process);
+  return endOffers(point, healAll, (fault) =>
+    fault.kind === 'crash'
+      ? canRestart(fault.process)
+      : cutsLinks(fault) || ['pause', 'slow', 'degrade'].includes(fault.kind),
+  );
 }
 
 /** Ends all active faults that match. Empty if there is none. */

@@ -50,11 +50,11 @@ export function ClosingCard({ figure }: { readonly figure: string | undefined })
   );
 }
 
-/** A selection and a menu are about something in the figure. */
+/** A selection, a menu and an armed tool are about something in the figure. */
 function leaveWhenPointedAt(): () => void {
   const stops = [
     session.subscribe((now, before) => now.selection && now.selection !== before.selection && leaveClosing()),
-    useUi.subscribe((now, before) => now.popover && now.popover !== before.popover && leaveClosing()),
+    useUi.subscribe((now, before) => (now.aim || (now.popover && now.popover !== before.popover)) && leaveClosing()),
   ];
   return () => {
     for (const stop of stops) stop();

@@ -5,7 +5,7 @@
 export function revealAside(): void {
   const player = document.querySelector('[data-player]');
   const strip = player?.querySelector('[data-strip]');
-  if (!player || !strip || strip.clientWidth < player.clientWidth) return;
+  if (!player || !strip || player.querySelector('[data-aside]')?.clientWidth) return;
   player.scrollTop += strip.getBoundingClientRect().top - player.getBoundingClientRect().top;
 }
 

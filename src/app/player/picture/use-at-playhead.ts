@@ -24,7 +24,7 @@ export function useAtPlayhead() {
     selection: useSession((state) => state.selection),
     isDragged: useSession((state) => state.isDragging),
     isEditing: useSession((state) => !state.playing && state.lastEdit !== undefined) || pressedFault !== undefined,
-    pointedTo: useUi((state) => state.pointedTo),
+    pointedTo: useUi(({ aim, pointedTo }) => (aim?.chosen.length ? aim.chosen : pointedTo)),
     reducedMotion: usePrefersReducedMotion(),
     playhead: knownPlayhead,
     onSelect: session.select,

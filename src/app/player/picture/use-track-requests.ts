@@ -1,30 +1,17 @@
-/** Chooses the requests that the fault track shows. */
+/** Chooses the requests that their track shows. */
 import { useMemo } from 'react';
-import type { Request } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
-import { type Origin, originOf } from '../../../story/origin.ts';
+import { originOf } from '../../../story/origin.ts';
 import { unsentRequests } from '../../../story/outcome/unsent.ts';
-import { lineClips, type TrackRequests } from '../../../views/timeline/fault-track/line-clips.ts';
+import type { TrackRequests } from '../../../views/timeline/fault-track/line-clips.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useCursor, useSession } from '../../document/session/session.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { drawnRequest, dropRequest, moveRequest, requestLabel } from '../offers/request-actions.ts';
 
-/** A gallery run's own requests are shown if they are so few, and fit into so many rows with its faults. */
-const QUIET = { requests: 6, rows: 3 } as const;
-
-export function quietRequests({
-  original,
-  preparedFaults = [],
-}: {
-  readonly original?: Origin['original'] | undefined;
-  readonly preparedFaults?: Origin['preparedFaults'];
-}): readonly Request[] {
-  const singles = original?.workload.filter(({ when }) => 'at' in when) ?? [];
-  if (original === undefined || singles.length > QUIET.requests) return [];
-  return lineClips(preparedFaults, singles, original.duration).every(({ row }) => row < QUIET.rows) ? singles : [];
-}
+/** A gallery run's own requests are shown if they are so few. */
+const MOST_PREPARED = 8;
 
 export function useTrackRequests(run: Simulation): TrackRequests | undefined {
   const isRecorded = useSession(({ recording }) => recording !== undefined);
@@ -38,7 +25,7 @@ export function useTrackRequests(run: Simulation): TrackRequests | undefined {
     // The same requests stay on the track throughout a drag.
     const base = beforeDrag ?? run;
     const origin = originOf(base);
-    const showsAll = origin.original === undefined || quietRequests(origin).length > 0;
+    const showsAll = (origin.original?.workload.filter(({ when }) => 'at' in when).length ?? 0) <= MOST_PREPARED;
     const unsent = until === undefined ? unsentRequests(base) : [];
     const shown = run.scenario.workload.flatMap((request, entry) => {
       if (!('at' in request.when)) return [];

@@ -18,11 +18,13 @@ interface ActionRowProps {
   /** For each place, the words that it can show. It is as wide as the widest, so that its neighbours stay put. */
   readonly words?: readonly (readonly string[])[];
   readonly name?: string;
+  /** What was pressed, if the picture leaves doubt. It gives way to a reason. */
+  readonly subject?: string | undefined;
   /** False: the row has everything, and so no "…". */
   readonly hasPanel?: boolean;
 }
 
-export function ActionRow({ actions, words = [], name, hasPanel = true }: ActionRowProps) {
+export function ActionRow({ actions, words = [], name, subject, hasPanel = true }: ActionRowProps) {
   const id = useId();
   const [pointed, setPointed] = useState<number>();
   const warning = useTaskWarning(actions.filter((action) => 'edit' in action));
@@ -65,6 +67,7 @@ export function ActionRow({ actions, words = [], name, hasPanel = true }: Action
             {reason}
           </p>
         ))}
+        {subject && !reasons[pointed ?? -1] && <p>{subject}</p>}
         {warning && <p>{warning}</p>}
       </div>
     </fieldset>

@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { stringifyExact } from '../../../analysis/programs/exact-json.ts';
 import { abridged } from '../../../core/base/words.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { findSend } from '../../../core/model/trace/find-send.ts';
@@ -11,6 +10,7 @@ import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { withNames } from '../../../story/names.ts';
+import { messageOf } from '../../../story/path/message-words.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
@@ -26,15 +26,18 @@ import { DeleteStroke } from './delete-stroke.tsx';
 import { CrashButtons, LikeButtons } from './event-faults.tsx';
 import { MessageFields } from './message-fields.tsx';
 import { OfferButtons, Offers, Reasons, useOffers } from './offer-buttons.tsx';
+import { Rare } from './rare.tsx';
 import menu from './target-popover.module.css';
 
 const USUAL_DELAY_MS = 100;
 
 export function MessageRow({ message }: { readonly message: string }) {
-  const sent = sentOf(useSimulation().trace, message);
+  const run = useSimulation();
+  const sent = sentOf(run.trace, message);
+  const subject = sent && withNames(run, String(messageOf(run, sent.send)));
   const offers = useOffers((point) => (sent ? usualOffers(point, sent) : []));
   const actions = sent?.from === sent?.to ? offers.map((one) => ({ ...one, obstacle: strings.usesNoLink })) : offers;
-  return <ActionRow actions={actions} words={[[], [], [], [strings.cut, strings.heal]]} />;
+  return <ActionRow actions={actions} subject={subject} words={[[], [], [], [strings.cut, strings.heal]]} />;
 }
 
 /** It repeats the row's actions, because the fields are what one decides by. */
@@ -53,15 +56,13 @@ export function MessagePanel({ target }: { readonly target: Extract<Target, { re
         {named(from)} → {named(to)}
         <span className={menu.state}> · {named(abridged(protocol.caption(trace.word(send), payload)))}</span>
       </h2>
-      <MessageFields type={trace.word(send)} payload={payload ?? null} />
+      <MessageFields address={message} type={trace.word(send)} payload={payload ?? null} />
       {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}
       <DeleteStroke target={target} />
-      {isEditable && from !== to && <OtherFaults {...sent} />}
-      <MarkButtons target={target} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
-      <section className={styles.payload} tabIndex={0} aria-label={strings.messageContent}>
-        {message} {stringifyExact(payload ?? null, 1)}
-      </section>
+      <Rare>
+        {isEditable && from !== to && <OtherFaults {...sent} />}
+        <MarkButtons target={target} />
+      </Rare>
     </>
   );
 }
@@ -93,16 +94,15 @@ function usualOffers(point: EditPoint, { message, at, from, to }: Sent): readonl
   ];
 }
 
-/** The delay has its own line, with a field. */
 function UsualFaults(sent: Sent) {
-  return (
-    <Offers offers={useOffers((point) => usualOffers(point, sent).filter(({ fault }) => fault?.kind !== 'delay'))} />
-  );
+  return <Offers offers={useOffers((point) => usualOffers(point, sent))} />;
 }
 
 function OtherFaults({ message, send, at, from, to }: Sent) {
   const [by, setBy] = useState(USUAL_DELAY_MS);
-  const delay = useOffers((point) => [faultOffer(point, strings.delay, { kind: 'delay', message, by: by * 1000, at })]);
+  const delay = useOffers((point) => [
+    faultOffer(point, strings.delayThatLong, { kind: 'delay', message, by: by * 1000, at }),
+  ]);
   return (
     <>
       <CrashButtons send={send} />

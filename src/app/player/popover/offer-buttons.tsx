@@ -31,8 +31,7 @@ export function useOffers(
   useSimulation();
   useCursor(at === undefined);
   return offersAt(editPoint(at)).map((shown) => ({
-    ...shown,
-    obstacle: isRecordable(shown) ? shown.obstacle : (shown.obstacle ?? strings.notForPrograms),
+    ...recordable(shown),
     press: () => {
       const alike = offersAt(editPoint(at)).filter(({ title }) => title === shown.title);
       const offer = alike.find(({ label }) => label === shown.label) ?? alike[0];
@@ -44,8 +43,11 @@ export function useOffers(
   }));
 }
 
-function isRecordable({ fault }: Offer): boolean {
-  return fault === undefined || session.getState().recording?.parseFault(printFaultLine(fault)).ok !== false;
+/** A test of a program takes only some faults. */
+export function recordable(offer: Offer): Offer {
+  const { fault, obstacle } = offer;
+  const isRefused = fault && session.getState().recording?.parseFault(printFaultLine(fault)).ok === false;
+  return isRefused ? { ...offer, obstacle: obstacle ?? strings.notForPrograms } : offer;
 }
 
 interface OfferButtonsProps {

@@ -26,8 +26,11 @@ const ROOMY_HEIGHT = 340;
 
 export function panelRoom({ window, picture, target, column, controlsTop }: PageParts): PanelRoom {
   const from = (x: number, width: number, y: number, start = y) => ({ x, width, y, height: window.height - y, start });
-  if (column !== undefined)
-    return from(column.x, column.width, Math.max(column.y, 0), controlsTop ?? window.height - ROOMY_HEIGHT);
+  if (column !== undefined) {
+    // The controls of time, below the column, stay free.
+    const [y, bottom] = [Math.max(column.y, 0), Math.min(column.y + column.height, window.height)];
+    return { ...from(column.x, column.width, y, controlsTop ?? bottom - ROOMY_HEIGHT), height: bottom - y };
+  }
   const below = Math.max(picture.y + picture.height, window.height / 3);
   if (isSheet(window)) return from(0, window.width, Math.max(Math.min(below, window.height - LEAST_SHEET), 0));
   const right = from(window.width - CORNER_WIDTH, CORNER_WIDTH, window.height / 6, below);

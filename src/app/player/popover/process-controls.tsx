@@ -8,6 +8,7 @@ import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';
+import { ProcessFacts } from '../../../views/inspector/state-panel.tsx';
 import styles from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
 import { session, useSimulation } from '../../document/session/session.ts';
@@ -22,6 +23,7 @@ import { ClientRequest } from './client-request.tsx';
 import { ClockControls } from './clock-controls.tsx';
 import { Offers, useOffers } from './offer-buttons.tsx';
 import { ProcessName } from './process-name.tsx';
+import { Rare } from './rare.tsx';
 import menu from './target-popover.module.css';
 
 const WORDS = [
@@ -58,6 +60,7 @@ interface ProcessPanelProps {
 export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) {
   const { protocol, scenario } = useSimulation();
   const { world, state } = useOpenedState(process);
+  const rare = useOffers((point) => (state ? (isLive() ? processFaults : rareFaultOffers)(point, state) : []));
   if (state === undefined) return null;
   const { role, badge } = protocol.describe(state.snapshot);
   const hasStatechart = figureTitles(protocol).some(({ id }) => id === 'statechart');
@@ -70,24 +73,30 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
         {isLive() ? <ProcessName process={process} /> : name}
         <span className={menu.state}> · {facts.join(' · ')}</span>
       </h2>
-      {isLive() && <Requests state={state} />}
-      <Faults state={state} hadRow={hadRow} />
-      <div className={styles.prompts}>
-        {!state.client && hasStatechart && (
-          <Button
-            onClick={() => {
-              useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
-            }}
-          >
-            {strings.statechart}
-          </Button>
-        )}
-        {canRecast && <Button onClick={() => retargetPopover({ kind: 'cast' })}>{strings.addOrRemoveProcesses}</Button>}
-        {canRecast && !state.client && forServer}
-        <ResetPlace process={process} />
-      </div>
-      <MarkButtons target={{ kind: 'process', process }} />
       <ProcessWait process={process} />
+      {hadRow && <ProcessFacts process={state} protocol={protocol} />}
+      {isLive() && <Requests state={state} />}
+      {!hadRow && <UsualFaults state={state} />}
+      <Rare>
+        <Offers offers={rare} />
+        <div className={styles.prompts}>
+          {!state.client && hasStatechart && (
+            <Button
+              onClick={() => {
+                useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
+              }}
+            >
+              {strings.statechart}
+            </Button>
+          )}
+          {canRecast && (
+            <Button onClick={() => retargetPopover({ kind: 'cast' })}>{strings.addOrRemoveProcesses}</Button>
+          )}
+          {canRecast && !state.client && forServer}
+          <ResetPlace process={process} />
+        </div>
+        <MarkButtons target={{ kind: 'process', process }} />
+      </Rare>
     </>
   );
 }
@@ -117,16 +126,12 @@ function Requests({ state }: { readonly state: ProcessState }) {
   );
 }
 
-function Faults({ state, hadRow }: { readonly state: ProcessState; readonly hadRow: boolean }) {
-  const usual = useOffers((point) => (hadRow ? [] : (isLive() ? firstOffers : usualFaultOffers)(point, state)));
-  const rare = useOffers((point) => (isLive() ? processFaults : rareFaultOffers)(point, state));
+function UsualFaults({ state }: { readonly state: ProcessState }) {
+  const usual = useOffers((point) => (isLive() ? firstOffers : usualFaultOffers)(point, state));
   return (
-    <>
-      <Offers offers={usual} name={strings.actionsOf(state.id)}>
-        <Button onClick={showClock}>{strings.clock}</Button>
-      </Offers>
-      <Offers offers={rare} />
-    </>
+    <Offers offers={usual} name={strings.actionsOf(state.id)}>
+      <Button onClick={showClock}>{strings.clock}</Button>
+    </Offers>
   );
 }
 

@@ -21,7 +21,6 @@ import { FaultPanel, FaultRow } from './fault-controls.tsx';
 import { LinkPanel, LinkRow } from './link-controls.tsx';
 import { MessagePanel, MessageRow } from './message-controls.tsx';
 import { ClockPanel, ProcessPanel, ProcessRow } from './process-controls.tsx';
-import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
 import { type Shape, usePlace } from './use-place.ts';
 import { WorkloadRow } from './workload-controls.tsx';
@@ -193,8 +192,6 @@ function Controls({ target, panel, forServer }: OpenPopover & { readonly forServ
       return <DiagramMenu part={target.part} />;
     case 'cast':
       return <CastControls />;
-    case 'split':
-      return <SplitControls />;
     case 'event':
       return <EventPanel target={target} />;
   }
@@ -224,8 +221,6 @@ function nameOf(target: PopoverTarget): string {
       return diagram;
     case 'cast':
       return strings.addOrRemoveProcesses;
-    case 'split':
-      return strings.splitTheNetwork;
     case 'event':
       return strings.anEvent;
   }

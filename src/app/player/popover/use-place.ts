@@ -48,7 +48,7 @@ export function usePlace(
 
 function menuPlacer(content: HTMLElement, target: Anchor): Placer {
   // Measured once, so that the menu holds still when an edit changes the picture.
-  const important = boxesOf('[data-process], [data-sentence], [data-aside], [data-footer]');
+  const important = boxesOf('[data-process], [data-sentence], [data-aside], [data-tool-bar]');
   return (last) => {
     const size = { width: content.parentElement?.offsetWidth ?? 0, height: heightOf(content) };
     return placeMenu(size, { target, important, room: roomFor(target) }, last);

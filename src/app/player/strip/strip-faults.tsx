@@ -1,31 +1,23 @@
-/** The fault track of the strip, and the button that adds a fault. */
+/** The strip's tracks of the faults and of the single requests. */
 
-import { Plus } from 'lucide-react';
-import { type CSSProperties, useMemo, useRef } from 'react';
-import * as strings from '#strings/timeline.ts';
+import { type ReactNode, useMemo, useRef } from 'react';
+import { faultTrack } from '#strings/faults.ts';
+import * as strings from '#strings/workbench.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
-import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
-import { placedFaults, rowCount, trackClips } from '../../../draw/timeline/faults/fault-clips.ts';
-import { faultLabels } from '../../../story/faults/fault-label.ts';
-import { originOf } from '../../../story/origin.ts';
+import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
+import { placedFaults } from '../../../draw/timeline/faults/fault-clips.ts';
+import { faultLabels, isAction } from '../../../story/faults/fault-label.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
-import { FaultTrack, thinTrackHeight } from '../../../views/timeline/fault-track/fault-track.tsx';
+import { FaultTrack } from '../../../views/timeline/fault-track/fault-track.tsx';
 import type { ClipIntents } from '../../../views/timeline/fault-track/use-line-intents.ts';
-import { useMotion } from '../../../views/ui/motion.ts';
-import { anchorOf } from '../../../views/ui/on-screen.ts';
+import { classes } from '../../../views/ui/classes.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
-import {
-  playhead,
-  session,
-  useCursor,
-  useLiveSimulation,
-  useScenario,
-  useSession,
-} from '../../document/session/session.ts';
+import { session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault } from '../offers/fault-actions.ts';
-import { quietRequests, useTrackRequests } from '../picture/use-track-requests.ts';
+import { useTrackRequests } from '../picture/use-track-requests.ts';
 import { hiddenParts } from './hidden-faults.ts';
 import styles from './strip.module.css';
 
@@ -36,10 +28,16 @@ const INTENTS: ClipIntents = {
   onRemoveFault: dropFault,
 };
 
-/** With so many faults at once, a phone's track grows. */
-const CROWDED_ROWS = 3;
+export interface StripFaultsProps {
+  readonly scale: TimeScale;
+  readonly hint: ReactNode;
+}
 
-export function StripFaults({ scale }: { readonly scale: TimeScale }) {
+const NO_FAULTS: readonly Fault[] = [];
+/** As in the style sheet, px. */
+const REQUESTS_HEIGHT = 20;
+
+export function StripFaults({ scale, hint }: StripFaultsProps) {
   const simulation = useLiveSimulation();
   const { protocol, trace } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
@@ -54,51 +52,37 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const promptTitle = useMemo(() => promptTitles(protocol, scenario), [protocol, scenario]);
   const label = useMemo(() => faultLabels(protocol, scenario), [protocol, scenario]);
   const isFrozen = useUi((state) => state.path !== undefined);
-  const settled = useScenario();
-  const isCrowded = useMemo(() => rowCount(trackClips(settled.faults, settled.duration)) >= CROWDED_ROWS, [settled]);
-  const { preparedFaults, original } = originOf({ protocol, scenario: settled });
-  const prepared = useMemo(
-    () => thinTrackHeight(preparedFaults ?? [], quietRequests({ preparedFaults, original }), original?.duration ?? 0),
-    [preparedFaults, original],
-  );
   const requests = useTrackRequests(simulation);
-  const needle = useMotion<HTMLDivElement>(playhead, (element, at) => {
-    element.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
-  });
+  const hidden = isVeiled ? hiddenParts(simulation, faults, cursor) : undefined;
+  const isEmpty = faults.every((_, index) => hidden?.[index] === 'all');
+  const hasActions = faults.some((fault) => isAction(fault, promptTitle));
+  const shared = { moot, scale, promptTitle, label, duration: scenario.duration, intents: INTENTS, frozen: isFrozen };
   return (
-    <div
-      ref={box}
-      className={styles.faults}
-      data-crowded={isCrowded}
-      style={{ '--prepared': `${prepared}px` } as CSSProperties} // a custom property
-    >
-      <FaultTrack
-        {...{ faults, requests, moot, scale, selection, promptTitle, label }}
-        duration={scenario.duration}
-        intents={INTENTS}
-        onAddFaultAt={offerFaultAt}
-        frozen={isFrozen}
-        hidden={isVeiled ? hiddenParts(simulation, faults, cursor) : undefined}
-        height={size?.height ?? 0}
-      />
-      <div ref={needle} className={styles.needle} hidden={faults.length === 0 && !requests?.shown.length} />
-    </div>
-  );
-}
-
-export function AddFault() {
-  if (useSession(({ recording }) => recording?.readOnly)) return null;
-  return (
-    <button
-      type="button"
-      className={styles.addFault}
-      aria-label={strings.addAFault}
-      title={strings.addAFault}
-      onClick={({ currentTarget }) => offerFaultAt(playhead.now(), anchorOf(currentTarget))}
-    >
-      <Plus size={15} aria-hidden="true" />
-      <span>{strings.fault}</span>
-    </button>
+    <>
+      <div ref={box} className={classes(styles.track, styles.faults)} data-empty={isEmpty}>
+        {isEmpty ? <p>{hint}</p> : <b>{hasActions ? strings.events : strings.faults}</b>}
+        <FaultTrack
+          {...{ ...shared, faults, hidden }}
+          name={faultTrack}
+          selection={selection?.kind === 'fault' ? selection : undefined}
+          onAddFaultAt={offerFaultAt}
+          height={size?.height ?? 0}
+        />
+      </div>
+      {requests && (
+        <div className={styles.track}>
+          <b>{strings.requests}</b>
+          <FaultTrack
+            {...{ ...shared, requests }}
+            name={strings.requests}
+            faults={NO_FAULTS}
+            selection={selection?.kind === 'workload' ? selection : undefined}
+            onAddFaultAt={offerFaultAt}
+            height={REQUESTS_HEIGHT}
+          />
+        </div>
+      )}
+    </>
   );
 }
 

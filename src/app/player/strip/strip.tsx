@@ -1,24 +1,14 @@
-/** The overview below every view: the leaders, the moments and the fault track on one axis, and the controls. */
+/** Below every view: the controls of time, and on one axis a ruler, the moments, who leads, the faults and the requests. */
 
-import { ChevronLeft, ChevronRight, Hand, Mail, SkipBack } from 'lucide-react';
-import { type ComponentType, type ReactNode, useContext, useMemo, useRef } from 'react';
+import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
-import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
+import { xOf } from '../../../draw/timeline/axes/scale.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import { plannedRun } from '../../../store/live.ts';
 import { isStopped } from '../../../store/session/state.ts';
-import type { TimeSpan } from '../../../story/view/time-span.ts';
-import { classes } from '../../../views/ui/classes.ts';
-import controls from '../../../views/ui/controls.module.css';
+import { useMotion } from '../../../views/ui/motion.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
-import { EMBEDDED } from '../../base/browser/embed.ts';
-import { IconButton } from '../../base/controls/button.tsx';
 import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
-import { PlayButton } from '../../base/controls/play-button.tsx';
-import { Shell } from '../../base/controls/shell-actions.ts';
-import { TimeText } from '../../base/controls/time-text.tsx';
-import { showsRun, useOpen } from '../../document/open/open.ts';
-import { goToMessage, goToMoment, togglePlaying } from '../../document/session/playing.ts';
 import {
   playhead,
   session,
@@ -27,41 +17,30 @@ import {
   useSimulation,
   useWithPlayhead,
 } from '../../document/session/session.ts';
-import { holdsTime } from '../../document/session/shown-player.ts';
-import { closePopover, useUi } from '../../document/session/ui.ts';
-import { MomentRail, type RailLayersProps } from './moment-rail.tsx';
+import { MomentRail } from './moment-rail.tsx';
+import type { RailLayersProps } from './rail-layers.tsx';
 import styles from './strip.module.css';
+import type { StripFaultsProps } from './strip-faults.tsx';
 import { expectedMoments, stripScale } from './strip-scale.ts';
+import { Transport, type TransportProps } from './transport.tsx';
 
-export interface StripProps {
-  /** The playable part of the run. Defaults to all of it. */
-  readonly span?: TimeSpan | undefined;
-  /** Passed in, so that the front page, which has no fault track, does not load one. */
-  readonly faults?:
-    | { readonly Track: ComponentType<{ readonly scale: TimeScale }>; readonly Add: ComponentType }
-    | undefined;
+export interface StripProps extends TransportProps {
   /** Keeps room for a fault track that an edit may bring. */
   readonly expectsFaults?: boolean | undefined;
-  /** Buttons beside the time. */
-  readonly actions?: ReactNode;
-  /** Replaces what Back (`-1`) and Next (`1`) do; false: the page has its own. */
-  readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
 }
 
 interface PlacedStripProps extends StripProps {
-  /** Passed in, like the fault track. */
+  /** Both are passed in, so that the first load lacks them. */
   readonly Layers: ComponentType<RailLayersProps>;
-  /** The picture's own controls. */
-  readonly footer: ReactNode;
-  /** The footer has no text, so it shares the row of the buttons where that is wide enough. */
-  readonly isOneRow: boolean;
+  readonly Faults: ComponentType<StripFaultsProps> | undefined;
+  /** One row without the tracks, for a slide. */
+  readonly isBrief: boolean;
+  /** It stands in the track of the faults while there are none. */
+  readonly hint: ReactNode;
 }
 
 export function Strip(props: PlacedStripProps) {
-  const { span, faults, expectsFaults = false, actions, onStep: ownStep, Layers, footer, isOneRow } = props;
-  const onStep = ownStep ?? ((direction: 1 | -1) => goToMoment(direction, span));
-  const isWaiting = useUi(holdsTime);
-  const playing = useSession((state) => state.playing) && !isWaiting;
+  const { span, expectsFaults = false, Layers, hint, isBrief } = props;
   // Set once the run and its moments are known.
   const events = useWithPlayhead((state) =>
     plannedRun(state).status !== 'running' && currentChapter(state) !== undefined
@@ -69,8 +48,7 @@ export function Strip(props: PlacedStripProps) {
       : undefined,
   );
   // Moves by hand have a list of their own.
-  const track = useIsHeld() ? undefined : faults;
-  const hasTrackRoom = faults !== undefined || expectsFaults;
+  const Faults = useIsHeld() || isBrief ? undefined : props.Faults;
   return (
     <>
       <Progress />
@@ -78,91 +56,17 @@ export function Strip(props: PlacedStripProps) {
         className={styles.strip}
         aria-label={strings.playback}
         data-events={events}
-        data-track-room={hasTrackRoom}
-        data-one-row={isOneRow}
-        data-compact={!onStep && !hasTrackRoom}
+        data-brief={isBrief}
+        data-track-room={props.Faults !== undefined || expectsFaults}
       >
-        <div className={styles.buttons}>
-          <PlayButton
-            playing={playing}
-            onPlay={(plays) => {
-              if (isWaiting) closePopover();
-              if (plays !== session.getState().playing) togglePlaying(span);
-            }}
-          />
-          {onStep && <Steps onStep={onStep} />}
-          {ownStep === undefined && <MessageSteps span={span} />}
-        </div>
-        <div className={styles.status}>
-          {onStep && (
-            <IconButton
-              Icon={SkipBack}
-              size={15}
-              name={strings.startAgain}
-              isTitled
-              className={styles.again}
-              onClick={() => (span ? session.seek(span.from) : session.playFrom(0))}
-            />
-          )}
-          <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
-          {actions}
-          {track && <track.Add />}
-        </div>
-        {footer}
-        <Axis span={span} faults={track} Layers={Layers} />
+        <Transport {...props} />
+        <Axis {...{ span, Faults, Layers, hint }} />
       </section>
     </>
   );
 }
 
-function Steps({ onStep }: { readonly onStep: (direction: 1 | -1) => void }) {
-  const className = classes(controls.button, styles.step);
-  return (
-    <>
-      <button type="button" className={className} aria-label={strings.back} onClick={() => onStep(-1)}>
-        <ChevronLeft size={17} aria-hidden="true" />
-        <span>{strings.back}</span>
-      </button>
-      <button type="button" className={className} aria-label={strings.next} onClick={() => onStep(1)}>
-        <span>{strings.next}</span>
-        <ChevronRight size={17} aria-hidden="true" />
-      </button>
-    </>
-  );
-}
-
-function MessageSteps({ span }: Pick<StripProps, 'span'>) {
-  const isHeld = useIsHeld();
-  const { playByHand } = useContext(Shell);
-  const canTakeOver = useOpen((open) => showsRun(open) && open.lesson === undefined) && !EMBEDDED;
-  return (
-    <>
-      <button
-        type="button"
-        className={classes(controls.button, styles.step, styles.message)}
-        aria-label={strings.oneMessage}
-        title={strings.oneMessageHint}
-        onClick={() => goToMessage(span)}
-      >
-        <Mail size={15} aria-hidden="true" />
-        <span>{strings.oneMessage}</span>
-      </button>
-      {canTakeOver && (
-        <IconButton
-          Icon={Hand}
-          size={15}
-          name={strings.takeOver}
-          isTitled
-          aria-pressed={isHeld}
-          className={classes(styles.again, styles.byHand)}
-          onClick={playByHand}
-        />
-      )}
-    </>
-  );
-}
-
-function Axis({ span, faults, Layers }: Pick<PlacedStripProps, 'span' | 'faults' | 'Layers'>) {
+function Axis({ span, Faults, Layers, hint }: Pick<PlacedStripProps, 'span' | 'Faults' | 'Layers' | 'hint'>) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const chapter = useSession((state) => state.chapter);
@@ -176,10 +80,16 @@ function Axis({ span, faults, Layers }: Pick<PlacedStripProps, 'span' | 'faults'
     const times = faultLines ? expectedMoments(faultLines, { from, to }) : moments.map(({ at }) => at);
     return stripScale(times, { from, to }, width, plannedEnd);
   }, [faultLines, moments, from, to, width, plannedEnd]);
+  const needle = useMotion<HTMLDivElement>(playhead, (element, at) => {
+    element.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
+  });
   return (
     <div ref={box} className={styles.axis}>
-      <MomentRail Layers={Layers} moments={moments} scale={scale} span={{ from, to }} />
-      {faults && <faults.Track scale={scale} />}
+      <MomentRail moments={moments} scale={scale} span={{ from, to }}>
+        <Layers scale={scale} />
+      </MomentRail>
+      {Faults && <Faults scale={scale} hint={hint} />}
+      <div ref={needle} className={styles.needle} />
     </div>
   );
 }

@@ -1,25 +1,24 @@
-/** The column below its top: the history, the result, the controls and *Inspect*, or else the inspector. */
+/** The column below its top: the history, the result, one thing to try and the settings, or else the inspector. */
 
-import { ChevronRight } from 'lucide-react';
+import { Eraser } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { howToPress } from '#strings/controls.ts';
 import { allSettings, settings } from '#strings/topic-controls.ts';
 import * as strings from '#strings/workbench.ts';
 import { rootOf } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session/state.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { originOf } from '../../../story/origin.ts';
+import { Button } from '../../base/controls/button.tsx';
 import { useOpen, usePage } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { TopicActions, TopicSettings } from '../../player/controls/topic-controls.tsx';
+import { TopicSettings } from '../../player/controls/topic-settings.tsx';
 import { UndoChanges } from '../../player/frame/undo-changes.tsx';
 import { RowsAfterEdit } from '../../player/history/after-first-edit.tsx';
 import { Guide } from '../guide/guide.tsx';
 import { InspectorCard } from '../inspector/inspector-card.tsx';
 import { useTabs } from '../inspector/use-tabs.ts';
 import styles from './column.module.css';
-import { TriesButton } from './tries-button.tsx';
 
 export function ColumnBody({ question }: { readonly question: ReactNode }) {
   const { tabs, tab } = useTabs();
@@ -51,63 +50,54 @@ export function ColumnBody({ question }: { readonly question: ReactNode }) {
         <InspectorCard />
       </section>
     );
+  const inspect = () =>
+    useUi.setState({ tab: tabs.some(({ id }) => id === lastTab.current) ? lastTab.current : 'state' });
   return (
     <>
       {question && <div className={styles.question}>{question}</div>}
       <div className={styles.story} data-answer-room>
-        <Guide hasTries={!question} isForNewcomer={isFront} />
+        <Guide hasTries={!question} isForNewcomer={isFront}>
+          <button ref={entrance} type="button" title={strings.inspectHint} onClick={inspect}>
+            {strings.inspect}
+          </button>
+          <CodeButton />
+        </Guide>
       </div>
-      <TopicActions className={styles.actions} />
       <div className={styles.latest}>
         <RowsAfterEdit isCopy />
-        <p>{howToPress}</p>
-        {!question && !isFront && <TriesButton />}
       </div>
-      <Settings isFolded={isFront} />
-      <div className={styles.foot}>
-        <button
-          ref={entrance}
-          className={styles.entrance}
-          type="button"
-          title={strings.inspectHint}
-          onClick={() =>
-            useUi.setState({ tab: tabs.some(({ id }) => id === lastTab.current) ? lastTab.current : 'state' })
-          }
-        >
-          {strings.inspect}
-          <ChevronRight size={15} aria-hidden="true" />
-        </button>
-        <CodeButton />
-        <StartOver />
-        <button
-          type="button"
-          className={styles.allSettings}
-          onClick={() => useUi.setState({ tab: 'scenario', showsSettings: true })}
-        >
-          {allSettings}
-        </button>
-      </div>
+      <section className={styles.settings}>
+        <header>
+          <h2>{settings}</h2>
+          <StartOver />
+          <ClearScript />
+          <button type="button" onClick={() => useUi.setState({ tab: 'scenario', showsSettings: true })}>
+            {allSettings}
+          </button>
+        </header>
+        <TopicSettings />
+      </section>
     </>
   );
 }
 
-/** Only the reader unfolds them, so that no edit moves the actions above them. */
-function Settings({ isFolded }: { readonly isFolded: boolean }) {
-  if (!isFolded) return <TopicSettings className={styles.settings} />;
+function ClearScript() {
+  const isClear = useSession(({ simulation: { scenario } }) => scenario.faults.length + scenario.workload.length === 0);
+  const clear = () =>
+    session.edit((scenario) => ({ ...scenario, faults: [], workload: [] }), strings.clearScript, { deselects: true });
   return (
-    <details className={styles.settings}>
-      <summary>{settings}</summary>
-      <TopicSettings />
-    </details>
+    <Button title={strings.clearScriptHint} aria-disabled={isClear} onClick={isClear ? undefined : clear}>
+      <Eraser size={14} aria-hidden="true" />
+      {strings.clearScript}
+    </Button>
   );
 }
 
 function CodeButton() {
   return (
     useSession(({ simulation }) => simulation.scenario.code !== undefined) && (
-      <button type="button" className={styles.entrance} onClick={() => useUi.setState({ tab: 'code' })}>
+      <button type="button" onClick={() => useUi.setState({ tab: 'code' })}>
         {strings.code}
-        <ChevronRight size={15} aria-hidden="true" />
       </button>
     )
   );

@@ -1,10 +1,11 @@
-/** The column beside the picture: what this is, the history, the topic's controls, and the entrance to the inspector. */
+/** The column beside the picture: what this is, the history, the topic's settings, and the entrance to the inspector. */
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { useOpen } from '../../document/open/open.ts';
+import { useSession } from '../../document/session/session.ts';
 import { AfterPicture } from '../../player/frame/after-picture.tsx';
 import { useIsEdited } from '../../player/history/after-first-edit.tsx';
 import { useTabs } from '../inspector/use-tabs.ts';
@@ -28,11 +29,15 @@ export interface ColumnProps {
 export function Column({ about, top, leads = false, question, isOpen = true }: ColumnProps) {
   // Its file is on the way while the picture is painted.
   useLayoutEffect(() => void (isOpen && ColumnBody.preload()), [isOpen]);
-  const isEdited = useIsEdited() && isOpen;
+  // Only a press outside the column may move its tabs.
+  const isPressed = useSession(
+    ({ past }) => past.length === 0 || past.some(({ pressed, tried }) => pressed && tried === undefined),
+  );
+  const isBrief = useIsEdited() && isPressed && isOpen;
   return (
     <div className={styles.column} data-kind={useColumnKind(isOpen)} data-asks={Boolean(question)}>
       {top}
-      <div className={styles.about} data-leads={leads} data-brief={isEdited}>
+      <div className={styles.about} data-leads={leads} data-brief={isBrief}>
         {about}
       </div>
       {isOpen && (

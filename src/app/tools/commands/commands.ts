@@ -85,7 +85,7 @@ export function isAvailable({ id, group }: Command): boolean {
 }
 
 /** Presents the lesson that is being written, or else what is shown. */
-function presentWork(): void {
+export function presentWork(): void {
   const { isWriting, lesson, pageRun } = getOpen();
   if (!isWriting || lesson !== undefined || pageRun !== undefined) return present();
   import('../lesson-editor/try-draft.ts')

@@ -1,11 +1,14 @@
 /** The column's main part: the history, the result, and the things to try. */
 
-import { useState } from 'react';
+import { Tabs } from 'radix-ui';
+import { type ReactNode, useEffect, useState } from 'react';
 import * as strings from '#strings/guide.ts';
+import { history } from '#strings/run-history.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { rootOf } from '../../../store/lineage.ts';
 import { answerWanted } from '../../../store/telling.ts';
 import { isWarning } from '../../../story/warnings.ts';
+import { TabList } from '../../../views/ui/tabs.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
@@ -24,11 +27,18 @@ import { useTries } from './use-guide.ts';
 
 interface GuideProps {
   readonly hasTries?: boolean;
-  /** The tries are folded, and the claims wait for the first edit. */
+  /** The claims wait for the first edit. */
   readonly isForNewcomer?: boolean;
+  /** Buttons beside the tabs. */
+  readonly children?: ReactNode;
 }
 
-export function Guide({ hasTries = true, isForNewcomer = false }: GuideProps) {
+const TABS = [
+  { id: 'history', title: history },
+  { id: 'tries', title: strings.thingsToTry },
+];
+
+export function Guide({ hasTries = true, isForNewcomer = false, children }: GuideProps) {
   const notes = useSession((state) => state.simulation.scenario.notes);
   const veil = useVeil();
   // A warning tells how the run goes on.
@@ -38,41 +48,48 @@ export function Guide({ hasTries = true, isForNewcomer = false }: GuideProps) {
   const isEdited = useIsEdited();
   // A try and a famous failure have their own way to the result.
   const isTried = useSession(({ past }) => past.at(-1)?.tried !== undefined);
+  // After an edit of one's own, its result needs the room of the first try.
+  const featured = isOwnEdit ? 0 : 1;
+  const hasMore = useHasMoreTries(featured) && hasTries;
+  const [chosen, setTab] = useState('history');
+  const tab = hasMore ? chosen : 'history';
+  // Any edit but a try is followed in the history.
+  const edits = useSession(({ past }) => past.length);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit does
+  useEffect(() => void (isOwnEdit && setTab('history')), [isOwnEdit, edits]);
   return (
-    <div className={styles.guide}>
-      {notes !== '' && <p className={styles.notes}>{notes}</p>}
-      <History className={styles.history} hasBelief />
+    <Tabs.Root className={styles.guide} value={tab} onValueChange={setTab}>
+      <div className={styles.tabs}>
+        <TabList name={strings.aboutThisRun} choices={hasMore ? TABS : TABS.slice(0, 1)} />
+        {children}
+      </div>
+      <Tabs.Content value="history" className={styles.panel} tabIndex={-1}>
+        {notes !== '' && <p className={styles.notes}>{notes}</p>}
+        <History className={styles.history} hasBelief />
+      </Tabs.Content>
+      <Tabs.Content value="tries" className={styles.more} tabIndex={-1}>
+        <TryList from={featured} />
+        <Links />
+      </Tabs.Content>
       <div className={styles.result} tabIndex={-1} data-testid="result">
         {warning !== undefined && veil === undefined && <p className={styles.warning}>{warning}</p>}
-        {veil === 'result' && hasTries && !isTried && <SkipButton />}
         {(isEdited || !isForNewcomer) && <Outcome isBrief={!hasAnswer && !isOwnEdit} />}
+        {veil === 'result' && hasTries && !isTried && <SkipButton />}
       </div>
-      {hasTries && <Tries isFolded={isOwnEdit || isForNewcomer} />}
-    </div>
+      {hasTries && <TryList to={featured} />}
+    </Tabs.Root>
   );
 }
 
-/** Each try is checked against the scenario, so the folded list is not rendered. */
-function Tries({ isFolded }: { readonly isFolded: boolean }) {
-  const [isReopened, setReopened] = useState(false);
-  return (
-    <details
-      className={styles.more}
-      open={!isFolded}
-      onToggle={({ currentTarget }) => setReopened(isFolded && currentTarget.open)}
-    >
-      <summary>{strings.thingsToTry}</summary>
-      {(!isFolded || isReopened) && (
-        <>
-          <TryList />
-          <Links />
-        </>
-      )}
-    </details>
+function useHasMoreTries(featured: number): boolean {
+  const run = useGalleryRun();
+  const hasSheet = useSession(({ simulation }) =>
+    simulation.protocol.gallery.some(({ path }) => path.startsWith(BLANK_SHEET)),
   );
+  return useTries().length > featured || run?.beside !== undefined || hasSheet;
 }
 
-/** A try stays under the pointer, so that a second press takes it back. Any other edit folds the tries away. */
+/** The last edit is no try. */
 function useIsOwnEdit(): boolean {
   const tries = useTries();
   const scenario = useScenario();

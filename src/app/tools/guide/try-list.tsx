@@ -19,7 +19,8 @@ import { pressTry, skipToResult } from './press-try.ts';
 import { isAsWritten, restartNote, scenarioAfter, type Try } from './tries.ts';
 import { useTries } from './use-guide.ts';
 
-export function TryList() {
+/** Those with an index of at least `from`, and below `to`. */
+export function TryList({ from = 0, to = Number.POSITIVE_INFINITY }) {
   const tries = useTries();
   const scenario = useScenario();
   const named = useNames();
@@ -30,6 +31,7 @@ export function TryList() {
   return (
     <ul className={styles.tries} lang={langOf(`protocol:${scenario.protocol}`)}>
       {tries.map((one, index) => {
+        if (index < from || index >= to) return null;
         const isDone = isApplied(scenario, one);
         const Icon = isDone ? Check : Play;
         const obstacle = isDone ? undefined : obstacleTo(one, tries, scenario);

@@ -9,13 +9,11 @@ import controls from '../../../views/ui/controls.module.css';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { TopicActions } from '../../player/controls/topic-controls.tsx';
 import { UndoButton } from '../../player/frame/undo-changes.tsx';
 import { goToPlace, restoreStep } from '../lessons/lessons.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
 import styles from './story-task.module.css';
 import { Goal, useIsSolved } from './story-task.tsx';
-import { allowsAction } from './task-controls.tsx';
 
 export function InspectButton() {
   return (
@@ -60,7 +58,6 @@ export function AboveInspector({ open, back }: AboveInspectorProps) {
       </div>
       {isHeld && whatIfChoice(open) === undefined && <p className={controls.hint}>{strings.theRestAfterTheAnswer}</p>}
       {task !== undefined && <Goal task={task} open={open} isSolved={isSolved} />}
-      {!isHeld && <TopicActions className={styles.topic} only={(action) => allowsAction(task, action)} />}
     </aside>
   );
 }

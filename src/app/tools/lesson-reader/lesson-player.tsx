@@ -85,6 +85,9 @@ export function useStepPlayer(open: OpenLesson): PlayerProps {
     sentence: isSmall || isPartial || (!isFree && whatIf === undefined && reachesQuestion(open)) ? false : undefined,
     span: isFree || asking === 'event' ? undefined : stepSpan(open),
     hasFaults,
+    hasTools:
+      (asking === undefined || asking === 'later') &&
+      (open.place === 'end' || (task ? hasFaults || allows(task, 'workload') : !isSmall)),
     expectsFaults: !isSmall,
     pictureScale: isPresenting && !isSmall && showsHistory ? HISTORY_SCALE : undefined,
     actions: isChanged && <UndoButton onClick={restoreStep} />,

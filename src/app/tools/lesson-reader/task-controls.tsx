@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import * as strings from '#strings/lessons.ts';
-import type { ControlAction, Setting } from '../../../core/sim/protocol/controls.ts';
+import type { Setting } from '../../../core/sim/protocol/controls.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { allows } from '../../../teach/lesson/figures-of-step.ts';
 import type { Part, Task } from '../../../teach/lesson/lesson.ts';
@@ -11,7 +11,7 @@ import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { TopicActions, TopicSettings } from '../../player/controls/topic-controls.tsx';
+import { TopicSettings } from '../../player/controls/topic-settings.tsx';
 import { Outcome } from '../guide/outcome.tsx';
 import { ModelMenu } from '../scenario/model-menu.tsx';
 import { Seed } from '../scenario/seed.tsx';
@@ -36,7 +36,6 @@ export function TaskControls({ task }: { readonly task: Task }) {
     );
   return (
     <div className={styles.controls}>
-      <TopicActions className={styles.topic} only={(action) => allowsAction(task, action)} />
       <TopicSettings className={styles.topic} only={(setting) => showsSetting(task, setting)} />
       {allows(task, 'faults') && <p className={styles.how}>{strings.howToAddFaults}</p>}
       {options.length > 0 && fold('options', strings.options, <OptionsEditor />)}
@@ -63,10 +62,6 @@ export function TaskControls({ task }: { readonly task: Task }) {
   );
 }
 
-export function allowsAction(task: Task | undefined, action: ControlAction): boolean {
-  return task === undefined || allows(task, 'request' in action ? 'workload' : 'faults');
-}
-
 /** A task that names its parts has their editors open, and those have every setting but a clock's. */
 function showsSetting(task: Task, setting: Setting): boolean {
   return 'clock' in setting ? allows(task, 'faults') : task.may === undefined && !('runs' in setting);
@@ -78,7 +73,6 @@ export function FreeControls({ open }: { readonly open: OpenLesson }) {
     useUi(({ asking }) => asking === undefined) && (
       <>
         <div className={styles.controls}>
-          <TopicActions className={styles.topic} />
           <TopicSettings className={styles.topic} />
         </div>
         <AnswerToChanges open={open} />

@@ -69,11 +69,16 @@ const KEYS: Readonly<Record<string, () => void>> = {
   '2': () => useUi.setState({ pane: 'timeline' }),
   '3': toggleDetails,
   '4': () => useUi.setState({ pane: 'both' }),
+  '5': toggleHistory,
   Escape: closeTop,
 };
 
 export function toggleDetails(): void {
   usePresenting.setState(({ details }) => ({ details: !details }));
+}
+
+export function toggleHistory(): void {
+  usePresenting.setState(({ history }) => ({ history: !history, details: false }));
 }
 
 export function togglePen(): void {

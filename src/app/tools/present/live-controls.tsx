@@ -1,5 +1,5 @@
-/** The column beside a presented run: its topic's actions and settings, and the history. */
-import { TopicActions, TopicSettings } from '../../player/controls/topic-controls.tsx';
+/** The column beside a presented run: the history, the result and the topic's settings. */
+import { TopicSettings } from '../../player/controls/topic-settings.tsx';
 import { History } from '../../player/history/history.tsx';
 import { ResultLine } from '../../player/history/result-line.tsx';
 import styles from './live-controls.module.css';
@@ -7,12 +7,9 @@ import styles from './live-controls.module.css';
 export function LiveControls() {
   return (
     <div className={styles.controls} data-live-controls>
-      <TopicActions className={styles.actions} />
-      <TopicSettings className={styles.settings} />
-      <div className={styles.story}>
-        <History className={styles.history} />
-        <ResultLine />
-      </div>
+      <History className={styles.history} />
+      <ResultLine />
+      <TopicSettings />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** The enlarged player, with the topic's controls, a lesson's text or the inspector beside it. */
+/** The enlarged player, with the history, a lesson's text or the inspector beside it. */
 
 import { useRef } from 'react';
 import shared from '../../../views/ui/controls.module.css';
@@ -12,7 +12,6 @@ import { useView } from '../../player/picture/use-view.ts';
 import { InspectorCard } from '../inspector/inspector-card.tsx';
 import { LessonPlayer } from '../lesson-reader/lesson-player.tsx';
 import { LiveControls } from './live-controls.tsx';
-import { NetworkButtons } from './network-buttons.tsx';
 import styles from './presenter.module.css';
 import { turnSlide } from './slides.ts';
 import { Words } from './words.tsx';
@@ -30,10 +29,10 @@ const MIN_SCALE = { player: 20 / 13, stage: 20 / 11, timeline: 20 / 13 } as cons
 const MIN_PROJECTOR_WIDTH = 1024;
 
 export function Slide() {
-  const { details } = usePresenting();
+  const { details, history } = usePresenting();
   const open = useOpen((state) => state.lesson);
   const { pane } = useView(undefined, false);
-  const hasControls = useSession(({ recording }) => recording === undefined) && !details;
+  const hasControls = useSession(({ recording }) => recording === undefined) && history && !details;
   const container = useRef<HTMLDivElement>(null);
   const size = useSize(container);
   // A slide that is drawn before its scale is known would jump.
@@ -50,7 +49,7 @@ export function Slide() {
     <div ref={container} className={styles.view}>
       <Enlarged className={styles.enlarged} scale={scale} data-column={column}>
         {open === undefined ? (
-          <Player pictureScale={pictureScale} actions={<NetworkButtons />} beside={hasControls && <LiveControls />} />
+          <Player pictureScale={pictureScale} beside={hasControls && <LiveControls />} />
         ) : (
           <LessonPlayer open={open} onStep={turnSlide} />
         )}

@@ -24,7 +24,7 @@ import { UndoChanges } from '../../player/frame/undo-changes.tsx';
 import { ViewSwitch } from '../../player/frame/view-switch.tsx';
 import { useView } from '../../player/picture/use-view.ts';
 import { openNotes } from './full-screen.ts';
-import { copyQuestion, toggleDetails, toggleFuture, togglePen } from './keys.ts';
+import { copyQuestion, toggleDetails, toggleFuture, toggleHistory, togglePen } from './keys.ts';
 import { handleRemote } from './slides.ts';
 import styles from './toolbar.module.css';
 
@@ -32,7 +32,7 @@ import styles from './toolbar.module.css';
 export function Toolbar({ toolsRef }: { readonly toolsRef: Ref<HTMLDivElement> }) {
   const title = useSession(({ simulation: { scenario, protocol } }) => runTitle(scenario, protocol));
   const open = useOpen((state) => state.lesson);
-  const { pen, details } = usePresenting();
+  const { pen, details, history } = usePresenting();
   const isStepwise = useUi((state) => state.isStepwise);
   const view = useView(undefined, false);
   return (
@@ -60,6 +60,11 @@ export function Toolbar({ toolsRef }: { readonly toolsRef: Ref<HTMLDivElement> }
         <span className={styles.count}>
           {open.step + 1} / {open.lesson.steps.length}
         </span>
+      )}
+      {open === undefined && (
+        <Button aria-pressed={history} title={strings.historyHint} onClick={toggleHistory}>
+          {strings.history5}
+        </Button>
       )}
       <Button aria-pressed={!isStepwise} title={strings.showAllHint} onClick={toggleFuture}>
         {strings.showAllU}

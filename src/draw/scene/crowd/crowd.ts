@@ -142,7 +142,6 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
     ],
     sides: walls.sides,
     between: walls.between,
-    showsLinks: !isBare,
     links: underArrows(links, focus).map((link) => shownLink(link, board.needs)),
     pointers: pointers.arrows,
     cards,

@@ -88,7 +88,6 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
     frame,
     scale,
     ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(input, focus, occupied, keySize(scale))],
-    showsLinks: true,
     showsState: true,
     sides: walls.sides,
     between: walls.between,

@@ -96,7 +96,6 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
     ground: [...groups.ground, ...walls.ground],
     cards,
     links,
-    showsLinks: true,
     showsState: true,
     sides: walls.sides,
     between: walls.between,

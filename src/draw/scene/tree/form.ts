@@ -81,7 +81,6 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
     ...emptyPicture(frame),
     scale,
     ground: walls.ground,
-    showsLinks: true,
     showsState: true,
     sides: walls.sides,
     between: walls.between,

@@ -1,8 +1,7 @@
-/** The fault track: the scenario's faults and single requests as clips. */
+/** A track of the strip: the scenario's faults or its single requests, as clips. */
 
 import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
-import * as strings from '#strings/faults.ts';
-import type { Fault, Micros, Request, TrueTime } from '../../../core/model/scenario.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { type TimeScale, timeAt } from '../../../draw/timeline/axes/scale.ts';
 import { extent, FEW, isPinned, roomsOf, rowCount, visibleClips } from '../../../draw/timeline/faults/fault-clips.ts';
 import { type FaultLabel, isAction } from '../../../story/faults/fault-label.ts';
@@ -21,6 +20,7 @@ import { TrackRows } from './track-rows.tsx';
 import { type ClipIntents, useLineIntents } from './use-line-intents.ts';
 
 interface FaultTrackProps {
+  readonly name: string;
   readonly faults: readonly Fault[];
   readonly requests?: TrackRequests | undefined;
   readonly moot: ReadonlySet<number>;
@@ -41,14 +41,7 @@ interface FaultTrackProps {
 
 /** The lowest row that can be read and pressed, px. */
 const THIN_ROW = 18;
-/** A prepared run gets room for so many rows. */
-const MOST_ROWS = 4;
-const TALLEST_ROW = 28;
-
-/** The least height at which all of these clips hold their words. */
-export function thinTrackHeight(faults: readonly Fault[], requests: readonly Request[], duration: Micros): number {
-  return Math.min(rowCount(lineClips(faults, requests, duration)), MOST_ROWS) * THIN_ROW;
-}
+const TALLEST_ROW = 22;
 
 export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const { faults, requests, duration, scale, onAddFaultAt, hidden, height } = props;
@@ -89,7 +82,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
       data-rows={rowCount(drawn)}
       inert={props.frozen}
       role="group"
-      aria-label={strings.faultTrack}
+      aria-label={props.name}
     >
       {held && draggedIndex.current !== undefined && (
         <Ahead index={draggedIndex.current} drag={held.drag} scale={scale} />
@@ -101,7 +94,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             {...layout}
             {...{ scale, duration, intents }}
             hidden={hidden?.[index]}
-            effect={props.frozen ? undefined : effects?.[index]}
+            effect={props.frozen || index >= faults.length ? undefined : effects?.[index]}
             selected={index === chosen}
             crowded={drawn.length > FEW}
             onDragging={fixRows}

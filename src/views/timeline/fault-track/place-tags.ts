@@ -2,7 +2,7 @@
 import { FONTS, textWidth } from '../../../draw/text.ts';
 
 /** A label's font in the style sheet, and its padding with the borders, px. */
-export const WORDS = { font: { ...FONTS.strong, size: 13 }, padding: 19 } as const;
+export const WORDS = { font: { ...FONTS.strong, size: 13 }, padding: 17 } as const;
 const TAG_PADDING = 8;
 /** A tag is farther from any other clip than from its own, px. */
 const TAG_GAP = 8;
@@ -32,9 +32,11 @@ export interface Tag {
   readonly left: number;
 }
 
-/** The label, its first clause, and that without roles. */
+/** The label, its first clause, and that without roles. A partition keeps its sides, or at least the smaller one. */
 export function wordingsOf(label: string): readonly string[] {
   const clause = label.replace(LATER_CLAUSES, '');
+  const sides = label.replace(/^.*?(: |：)/, '').split(' | ');
+  if (sides.length > 1) return [label, sides.join(' | '), `${sides.toSorted((a, b) => a.length - b.length)[0]} | …`];
   return [label, clause, clause.replace(ROLE, '')];
 }
 

@@ -16,6 +16,7 @@ import { runAfterEdit } from '../../../../src/store/follow-edit.ts';
 import { faultLabels } from '../../../../src/story/faults/fault-label.ts';
 import { beforeTarget } from '../../../../src/story/faults/staged-label.ts';
 import { readChapter } from '../../../../src/story/moments/moments.ts';
+import { galleryRun } from '../../../support/gallery-run.ts';
 
 const CRASH = { fault: 'crash leader', title: '' };
 
@@ -192,4 +193,10 @@ it.each([
 ])('in %s, the waiting fault %s has plain words that give nothing away', (head, fault, at, words) => {
   const { scenario, protocol } = press(runOf(`${head} duration=2s`), { fault, title: '' }, at).run;
   expect(faultLabels(protocol, scenario)(beforeTarget(scenario.faults[0]))).toBe(words);
+});
+
+it('gives a pause that is pressed at the end of a run the time to end', () => {
+  const start = galleryRun('fencing/figure-8-5');
+  const { run } = press(start, { fault: 'pause holder for=2s', title: '' }, start.reached);
+  expect(run.scenario.faults.at(-1).until).toBeLessThan(run.reached);
 });

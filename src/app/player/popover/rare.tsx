@@ -1,0 +1,13 @@
+/** The part of a panel that is one press further. */
+import type { ReactNode } from 'react';
+import { rareActions } from '#strings/popover.ts';
+import styles from './target-popover.module.css';
+
+export function Rare({ title = rareActions, children }: { readonly title?: string; readonly children: ReactNode }) {
+  return (
+    <details className={styles.rare}>
+      <summary>{title}</summary>
+      <div>{children}</div>
+    </details>
+  );
+}
