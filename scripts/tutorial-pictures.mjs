@@ -6,7 +6,7 @@ import { showPointer, withPage } from './drive-page.mjs';
 /** The page below its header. The manual's style sheet keeps room for pictures of this shape. */
 const CROP = { x: 0, y: 52, width: 1140, height: 600 };
 const QUALITY = 50;
-const DRAG_PX = 200;
+const DRAG_PX = 135;
 
 await withPage('#/manual/tutorial', { viewport: { width: CROP.width, height: CROP.y + CROP.height } }, follow);
 

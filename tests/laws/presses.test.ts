@@ -1,5 +1,6 @@
 /** After any sequence of presses, each line that the user made still has its time and its processes, or the page has named the change. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { timeText } from '../../src/core/base/words.ts';
 import { picker } from '../support/random-clicks.ts';
 import { loadPresses } from '../support/random-presses.ts';
 import { runCount } from '../support/run-count.ts';
@@ -13,11 +14,15 @@ beforeAll(async () => {
 });
 afterAll(() => void vi.unstubAllGlobals());
 
-/** What the user sees of a line. Processes that `cast` lacks have been added since, and do not count. */
+/** What the user sees of a line, with its times as the page shows them. Processes that `cast` lacks have been added since, and do not count. */
 function seen(line, cast: string[]) {
   const { kind = line.op, at = line.when.at, until, process, client, via, from, to, groups, message } = line;
   const sides = groups?.map((group) => group.filter((id) => cast.includes(id)).sort());
-  return { begin: JSON.stringify({ kind, at, process, client, via, from, to, sides, message }), until };
+  const [shownAt, shownUntil] = [at, until].map((time) => time && timeText(time));
+  return {
+    begin: JSON.stringify({ kind, shownAt, process, client, via, from, to, sides, message }),
+    until: shownUntil,
+  };
 }
 
 const linesOf = ({ faults, workload }) => [...faults, ...workload.filter(({ when }) => 'at' in when)];

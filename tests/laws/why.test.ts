@@ -7,8 +7,8 @@ import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { ownReason, whyOf } from '../../src/story/why/why.ts';
 import { lastClick } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
-import { casesPerProtocol, IS_SAMPLE, sampled } from '../support/run-count.ts';
-import { labProtocols, protocols } from '../support/tested-protocols.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { CHECKS, checksOf } from './why-checks.ts';
 
 const EXAMPLES = readFileSync(new URL('why-examples.txt', import.meta.url), 'utf8')
@@ -42,7 +42,7 @@ function example(line: string): ReturnType<typeof checked> {
   return known;
 }
 
-it.each(labProtocols.filter(({ tolerance }) => tolerance?.reasons))(
+it.each(protocols.filter(({ tolerance }) => tolerance?.reasons))(
   'has a true example for each reason of $id',
   ({ id, tolerance }) => {
     // Protocols that share rows share examples.
@@ -55,7 +55,7 @@ it.each(labProtocols.filter(({ tolerance }) => tolerance?.reasons))(
 );
 
 // It needs the examples of all protocols.
-if (!IS_SAMPLE && !process.env.LIGHTCONE_ONLY)
+if (!process.env.LIGHTCONE_ONLY)
   it('uses each check on an example, so that no rewording silences it', () => {
     const used = new Set(EXAMPLES.flatMap((line) => example(line).asserted));
     expect(CHECKS.map(({ asserts }) => asserts).filter((one) => !used.has(one))).toEqual([]);

@@ -1,8 +1,9 @@
 /** A moment tells neither an overtaken state nor one process's belief as a fact. */
 import { expect, it } from 'vitest';
-import { momentAt, momentOfEvent } from '../../src/story/moments/moment.ts';
+import { momentOfEvent } from '../../src/story/moments/moment.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
+import { allSentences } from '../support/told-edit.ts';
 
 const runOf = (lines) => runText(lines.replaceAll('; ', '\n'));
 const BULLY = `election processes=3 duration=1.2s; network delay=20ms; set check=1s
@@ -60,5 +61,6 @@ it('says once that a ring splits in two', () => {
 
 it('does not call a message lost whose duplicate has arrived', () => {
   const run = runOf('ntp duration=2s; @1s duplicate S2-S1.1; @1.005s cut S1-S2');
-  expect(momentAt(run, 1_005_000).text).toMatch(/“reply 1.* is lost/);
+  expect(allSentences(run)).not.toMatch(/“request.* lost/);
+  expect(run.trace.count('lost', 0, run.trace.length)).toBeGreaterThan(1);
 });

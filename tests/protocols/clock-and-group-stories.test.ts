@@ -8,7 +8,7 @@ import { catalog } from '../../src/protocols/catalog.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 const CASES = `
-vector/by-hand | @400ms cut S2-S3 | fine | is lost, so Process C stays at [0 0 1] | concurrent with every event of another | [0 0 1] instead of [2 2 2]
+vector/by-hand | @400ms cut S2-S3 | fine | to Process C was lost. Process C ends at [0 0 1] | concurrent with every event of another | [0 0 1] instead of [2 2 2]
 vector/by-hand | @200ms duplicate S1-S2.1 | fine | says [2 0 0]: nothing new
 vector/by-hand | @300ms..350ms crash S2 | fine | Its disk has kept [2 1 0]
 vector/by-hand | @210ms pause S2 | fine | [2 0 0] is unread: Process B is paused

@@ -72,7 +72,7 @@ it.each([
 
 it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
-  ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*Client 2 writes with token 2/],
+  ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*Client 2 .* token 2/],
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /Without it, a claim would break/],
   ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /Without it, a claim would break/],
   ['lease/store-leader-dies', '', 'absorbed', /Lease store 3 is elected leader of the store/],

@@ -130,8 +130,8 @@ set maxTries=2
 @100ms C1 write x=1
 @0s drop C1-S1.1
 @200ms crash S1`,
-    /retries x=1. Its request to \w+ ?1 was lost\./,
-    /retries x=1. \w+ ?1 is down/,
+    /1 retry\)\n +\(Its request to \w+ ?1 was lost\. Later/,
+    /1 retry\)\n +\(\w+ ?1 is down/,
   ],
 ])('tells %s', (_, scenario, right, wrong) => {
   const story = storyText(runText(scenario));

@@ -139,7 +139,7 @@ it.each([
 it('says which claim breaks', () => {
   const broken = galleryRun('fencing/no-check');
   const verdicts = broken.verdicts.filter(({ holds }) => holds === false);
-  expect(linesOf(rowsOf(broken), 'harm').filter((line) => line.startsWith('A claim breaks: '))).toHaveLength(
+  expect(linesOf(rowsOf(broken), 'broken').filter((line) => line.startsWith('A claim breaks: '))).toHaveLength(
     verdicts.length,
   );
   expect(verdicts.length).toBeGreaterThan(0);
@@ -149,4 +149,9 @@ it('gives way to an author’s marks', () => {
   const faults = (mark) => linesOf(rowsOf(run(`${RAFT};@500ms crash S1;@1s crash S2;${mark}`)), 'fault');
   expect(faults('mark skip at="first crash"')).toEqual(['S2 crashes']);
   expect(faults('mark only at=start;mark stop at="first crash"')).toEqual(['S1 crashes']);
+});
+
+it('keeps the second point of a sentence, such as the refusal of a late write', () => {
+  const { note } = rowsOf(galleryRun('fencing/figure-8-5')).find(({ text }) => text.includes('old token 33'));
+  expect(note).toContain('refuses the write');
 });

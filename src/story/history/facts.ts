@@ -52,7 +52,7 @@ function claimFacts(run: Simulation): readonly Fact[] {
     return {
       at,
       event: trace.countAt(at),
-      kind: 'harm',
+      kind: 'broken',
       text: strings.claimBreaks(withoutStop(words)),
       processes: processesIn(run, [note]),
       stop: at,

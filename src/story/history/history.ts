@@ -91,7 +91,7 @@ function homeOf(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact |
   const find = (...kinds: readonly RowKind[]) =>
     facts.find((fact) => fact.at <= at && kinds.includes(fact.kind) && fact.tells(event));
   if (isGoal(run, at)) return undefined;
-  if (result === 'broken') return facts.find((fact) => fact.kind === 'harm' && fact.at === at);
+  if (result === 'broken') return facts.find((fact) => fact.kind === 'broken' && fact.at === at);
   // A routine step is a moment only because a fault shares its instant.
   const isRoutine = withoutFaults(run, moment).weight === 'detail' && moment.ownText === undefined;
   const isFaultNow = (fact: Fact) => fact.at === at && ['fault', 'end'].includes(fact.kind);
@@ -133,8 +133,9 @@ function factRow(run: Simulation, { tells, stop: _, ...fact }: Fact, moments: re
 function newsRow(run: Simulation, moment: Moment): Row {
   const { at, event = 0, weight, ownText, repeats = [] } = moment;
   const text = ownText ?? (isGoal(run, at) ? moment.text : lineOf(run, moment));
-  // A harm is not told without its reason.
-  const rest = weight === 'harm' && joined(sentencesOf(run, moment).filter((one) => !text.includes(withoutStop(one))));
+  // A harm is not told without its reason, and no news without its second point.
+  const isKept = (one: string) => !text.includes(withoutStop(one)) && (weight === 'harm' || hasPoint(run, moment, one));
+  const rest = joined(sentencesOf(run, moment).filter(isKept));
   const note = ownText === undefined && (moment.why ? asSentence(moment.why) : rest);
   return {
     at,
@@ -157,14 +158,20 @@ const LONGEST_LINE = 100;
 /** The sentence with a coloured phrase. Unless a process is its subject, it needs those before it. */
 function lineOf(run: Simulation, moment: Moment): string {
   if (moment.marks?.some(({ kind }) => kind === 'title')) return moment.title;
-  const { title, said } = withoutFaults(run, moment);
+  const { title } = withoutFaults(run, moment);
   const hasSubject = (text: string) => processesIn(run, [text]).some((id) => text.startsWith(`${id} `));
   const sentences = sentencesOf(run, moment);
-  const isPoint = (one: string) => Object.values(said.phrases).some((phrase) => one.includes(phrase.text));
-  const place = Math.max(sentences.findIndex(isPoint), 0);
+  const place = Math.max(
+    sentences.findIndex((one) => hasPoint(run, moment, one)),
+    0,
+  );
   const point = sentences[place] ?? title;
   const line = String(withoutStop(hasSubject(point) ? point : joined(sentences.slice(0, place + 1))));
   return line.length > LONGEST_LINE && hasSubject(title) ? title : line;
+}
+
+function hasPoint(run: Simulation, moment: Moment, sentence: string): boolean {
+  return Object.values(withoutFaults(run, moment).said.phrases).some(({ text }) => sentence.includes(text));
 }
 
 /** The sentence of an instant tells its faults too, which have their own rows. */

@@ -77,7 +77,7 @@ const growthOf = memoize(
     const retries = retriesOf(call, run).filter((time) => time <= at);
     const fate = { text: retries.length === 0 ? text : strings.withRetries(text, retries.length), tone };
     if (invoke === undefined || run.trace.at(invoke) > at) return { fate };
-    const sentAt = run.trace.at(invoke);
+    const sentAt = timeText(run.trace.at(invoke));
     const [first, last] = [retries[0], tone !== 'done' || retries.length > 0 ? at : undefined].map((time) =>
       time === undefined ? undefined : holdupOf(run, invoke, time),
     );
@@ -90,7 +90,7 @@ const growthOf = memoize(
       : [isOfRetry ? strings.beforeRetry(String(last.text)) : last?.text];
     return {
       fate,
-      note: String(joined([sentAt > job.from && strings.sentOnlyAt(timeText(sentAt)), ...reasons])) || undefined,
+      note: String(joined([sentAt !== timeText(job.from) && strings.sentOnlyAt(sentAt), ...reasons])) || undefined,
     };
   },
   (call, _run, now) => [call, Math.min(now, call.job.until ?? now)],

@@ -5,8 +5,8 @@ import { firstSentences, withoutStop } from '../../core/base/words.ts';
 import type { FaultKind, ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 
-/** `requests` recur. `lead`: who leads, holds the lease or forms the chain. `harm` includes a broken claim. */
-export type RowKind = 'fault' | 'end' | 'request' | 'requests' | 'lead' | 'harm' | 'news';
+/** `requests` recur. `lead`: who leads, holds the lease or forms the chain. `broken`: a claim. `harm` breaks none. */
+export type RowKind = 'fault' | 'end' | 'request' | 'requests' | 'lead' | 'broken' | 'harm' | 'news';
 
 export interface Fate {
   readonly text: string;

@@ -39,8 +39,9 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
   const { sent, required } = requiredTimes(run);
   const kindOf = sentenceKinds(run);
   const told = new Set<string>();
-  /** By kind and values: the times at which its latest moment has come again, and those told since the last fault. */
+  /** By kind and values: the times at which its latest moment has come again. */
   const repeats = new Map<string, TrueTime[]>();
+  /** The kinds that have been told since the last fault, with their subjects and with their values. */
   const recent = new Set<string>();
   const isFirstStep = firstSteps();
   const chosen: Moment[] = [];
@@ -64,8 +65,8 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
       isRepeated: episode.subjects.has(like),
       before: before.counts.get(like),
     };
-    // The steps of a recurring request are told once in a run.
-    const isRoutine = recent.has(same) || (call?.isSingle === false && weight !== 'harm' && past.isTold);
+    // The steps of a recurring request are told once between two faults.
+    const isRoutine = recent.has(same) || (call?.isSingle === false && weight !== 'harm' && recent.has(like));
     const isWanted = call?.isOwn ? isFirstStep(call, kind) : !isRoutine && isNews(moment, episode, past);
     if (!(at < until ? stops.includes(at) : isDue || isWanted) && !originOf(run).keyTimes?.includes(at)) {
       if (weight !== 'detail') repeats.get(same)?.push(at);
@@ -74,7 +75,7 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
     const again: TrueTime[] = [];
     chosen.push({ ...moment, repeats: again });
     repeats.set(same, again);
-    recent.add(same);
+    recent.add(same).add(like);
     episode.subjects.add(like);
     episode.told.push(kind);
     told.add(kind);

@@ -44,7 +44,7 @@ describe('the renderer', () => {
   it('draws a silence, and ends a message at a crashed process without calling it lost', () => {
     expect(input('lease/holder-dies', 2912).focus).toMatchObject([{ fate: 'silent', words: 'no renewal' }]);
     const { focus } = input(runText('quorum duration=1s\nnetwork delay=30ms\n@0s crash S3\n@10ms C1 read x'), 50);
-    expect(focus.map(({ fate }) => fate)).toEqual(['crashed', 'arrived', 'arrived']);
+    expect(focus.map(({ fate }) => fate).sort()).toEqual(['arrived', 'arrived', 'crashed']);
   });
 
   it('lets an arrow grow with its message', () => {

@@ -169,17 +169,9 @@ function Parts(props: PartsProps) {
           </div>
         </div>
         <FailureBoundary what={strings.playback}>{!props.picture && !isMany && <FlawBand />}</FailureBoundary>
-        {view.hasDiagram && !picture && !isSlide && (
-          <p className={styles.diagramHint}>
-            <DiagramHint />
-          </p>
-        )}
+        {view.hasDiagram && !picture && !isSlide && <BelowDiagram />}
         <DragAnswer />
-        {hasRows && (
-          <div className={styles.answerRoom}>
-            <RowsAfterEdit />
-          </div>
-        )}
+        {hasRows && <LatestRows />}
         {props.below}
       </section>
       {(isEditable || expectsFaults) && (
@@ -197,6 +189,22 @@ function Parts(props: PartsProps) {
         />
       </div>
     </>
+  );
+}
+
+function BelowDiagram() {
+  return (
+    <p className={styles.diagramHint}>
+      <DiagramHint />
+    </p>
+  );
+}
+
+function LatestRows() {
+  return (
+    <div className={styles.answerRoom}>
+      <RowsAfterEdit />
+    </div>
   );
 }
 

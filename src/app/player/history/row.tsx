@@ -13,6 +13,7 @@ import {
   Repeat,
   Scissors,
   ShieldAlert,
+  TriangleAlert,
   Unlink,
   Zap,
 } from 'lucide-react';
@@ -31,7 +32,8 @@ const KIND_ICONS: Readonly<Record<RowKind, LucideIcon>> = {
   request: Pencil,
   requests: Repeat,
   lead: Crown,
-  harm: ShieldAlert,
+  broken: ShieldAlert,
+  harm: TriangleAlert,
   news: CircleDot,
 };
 const OWN_ICONS: Readonly<Partial<Record<NonNullable<Fact['about']>, LucideIcon>>> = {

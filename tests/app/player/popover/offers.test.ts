@@ -3,7 +3,7 @@ import { castOffers } from '../../../../src/app/player/offers/cast-offers.ts';
 import { requestOffers } from '../../../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
-import { rareFaultOffers, usualFaultOffers } from '../../../../src/app/player/offers/target-offers.ts';
+import { healAllOffers, rareFaultOffers, usualFaultOffers } from '../../../../src/app/player/offers/target-offers.ts';
 import { printFaultLine } from '../../../../src/core/scenario/text/print.ts';
 import { worldAt } from '../../../../src/core/sim/engine/simulation.ts';
 import { runText } from '../../../support/gallery-run.ts';
@@ -52,11 +52,6 @@ it.each([
     'Heal the partition',
     '@50ms..100ms partition S1/S2,@60ms..100ms partition S3/S4',
   ],
-  [
-    '@1ms crash S5\n@2ms cut S2-S3\n@3ms isolate S4\n@100ms partition S1/S2\n@150ms isolate S1',
-    'Heal all',
-    '@1ms crash S5,@2ms..100ms cut S2-S3,@3ms..100ms isolate S4,@150ms isolate S1',
-  ],
   ['', 'Split off with S2', '@100ms partition S1,S2/S3,S4,S5,C1'],
   [
     '@50ms..150ms partition S1,S2/S3',
@@ -70,6 +65,23 @@ it.each([
   ['@50ms isolate S1', 'Write here', '@50ms partition S1,C2/S2,S3,S4,S5,C1'],
 ])('after "%s", a process offers "%s"', (lines, title, result) => {
   expect(pressOnS1(lines, title)).toBe(result);
+});
+
+it('Heal all ends what holds up a process or a link, and leaves clocks and later faults', () => {
+  const lines =
+    '@1ms crash S5\n@2ms cut S2-S3\n@3ms pause S4\n@4ms drift S2 ppm=10\n@100ms partition S1/S2\n@150ms isolate S1';
+  const point = pointIn(`raft duration=200ms\n${lines}`);
+  expect(
+    healAllOffers(point)[0]
+      .edit(point.scenario)
+      .faults.map((one) => printFaultLine(one)),
+  ).toEqual([
+    '@1ms..100ms crash S5',
+    '@2ms..100ms cut S2-S3',
+    '@3ms..100ms pause S4',
+    '@4ms drift S2 ppm=10',
+    '@150ms isolate S1',
+  ]);
 });
 
 it('each write by pointer has a value of its own', () => {
