@@ -147,7 +147,7 @@ describe.each(chosen)('%s', (_, start) => {
     await open('#/topic/raft');
     await hand.press('button', /^Clear the script/);
     await hand.press('[data-tool-bar] button', /^Read$/);
-    const timeOfRead = `/@([\\d.]+m?s)_C\\d_read/.exec(location.hash.includes('write') ? '' : location.hash)?.[1]`;
+    const timeOfRead = `/@([\\d.]+m?s)_C\\d_read/.exec(location.hash.includes('_write_') ? '' : location.hash)?.[1]`;
     const before = await hand.until('the read', timeOfRead);
     await hand.until('the moments', `document.querySelector('section[data-events]') !== null`);
     const clip = await hand.find('[data-request]', /read/);
@@ -184,6 +184,7 @@ describe.each(chosen)('%s', (_, start) => {
     await open('#v1/two-phase-commit_duration=1s;network_delay=10ms;@100ms_C1_write_x=1~t=135');
     await hand.press('[data-key^="T1-S1.2"]');
     await hand.press('[role="dialog"] button', /^More…/);
+    await hand.press('[role="dialog"] summary', /^Other actions/);
     await hand.press('[role="dialog"] button', /^Crash the sender/);
     await hand.find('[data-fault="0"]', /Coordinator is down/);
     await hand.until('the crash within that step', `/crash_T1_afterEvent=/.test(location.hash)`);
@@ -338,11 +339,7 @@ describe.each(chosen)('%s', (_, start) => {
     };
 
     await hand.drag(await lane('Process A'), await lane('Process C'));
-    const fault = await hand.until(
-      'the message',
-      `document.querySelector('[data-fault="0"]')?.getAttribute('aria-label')`,
-    );
-    expect(fault).toMatch(/Process A: Send to Process C/);
+    await hand.until('the message', `/trigger_S1_timer=toS3/.test(location.hash)`);
   });
 
   it('writes a trace to a file while it plays, and finds where an edit of a long run parts', async () => {
