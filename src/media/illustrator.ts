@@ -212,10 +212,10 @@ function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Dr
     const chapter = present(atOnce(tellRun(run, { chapterAt: at })).chapter, 'chapter');
     const story = keptIn(stories, chapter, () => readStory(run, chapter));
     const moment = towards ?? atOnce(shownMoment(run, at));
-    const lit = moment && { ...spotlightOf(run, moment), isPresented: isSlide };
+    const lit = moment && spotlightOf(run, moment);
     const spotlight = lit && (hidesNotes ? withoutNotes(lit) : withValues(run, lit));
     // Half a microsecond, in which nothing can happen, shows what has just begun.
     const until = hidesFuture && at < run.reached ? at + (isSlide ? 0.5 : 0) : undefined;
-    return atOnce(timelineDrawing({ ...options, ...size, run, story, at, until, spotlight, standsAlone }));
+    return atOnce(timelineDrawing({ ...options, ...size, run, story, at, until, spotlight, standsAlone, isSlide }));
   };
 }

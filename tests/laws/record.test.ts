@@ -11,7 +11,7 @@ import { extentOf } from '../../src/draw/timeline/axes/plane.ts';
 import { xOf } from '../../src/draw/timeline/axes/scale.ts';
 import { drawFolds } from '../../src/draw/timeline/excerpt/folds.ts';
 import { arrowEnds } from '../../src/draw/timeline/messages/arrow-ends.ts';
-import { hasArrived, triggeringMessage } from '../../src/story/find-messages.ts';
+import { handlerOf, hasArrived, triggeringMessage } from '../../src/story/find-messages.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -115,6 +115,20 @@ function wrongCounts({ laneArea, folds }) {
   });
 }
 
+/** What a process sends in one step, of one type, is all drawn, all in one fold, or all routine and left out. */
+function splitBroadcasts({ laneArea }) {
+  const { trace, scale, excerpt } = laneArea;
+  const arrows = arrowsOf(laneArea);
+  const placeOf = (send) => (arrows.has(send) ? 'drawn' : excerpt.folds.findIndex((one) => heldBy(one).includes(send)));
+  const sends = range(trace.countAt(scale.window.from), trace.countAt(endOf(laneArea))).filter(
+    (id) => trace.kind(id) === 'send' && trace.from(id) !== trace.to(id),
+  );
+  const broadcasts = Map.groupBy(sends, (id) => `${handlerOf(trace, id)} ${trace.word(id)}`);
+  return [...broadcasts.values()]
+    .filter((all) => new Set(all.map(placeOf)).size > 1)
+    .map(([first]) => `the broadcast of ${trace.address(first)} is split`);
+}
+
 function repliesAlone({ laneArea }) {
   const { trace, protocol, scale } = laneArea;
   const arrows = arrowsOf(laneArea);
@@ -155,7 +169,7 @@ function skippedEvents({ laneArea, layers }) {
 
 /** Without an excerpt, the view is zoomed in so far that it draws the whole trace. */
 function defectsOf(drawn) {
-  const checks = [missingMessages, wrongCounts, repliesAlone, skippedEvents];
+  const checks = [missingMessages, wrongCounts, splitBroadcasts, repliesAlone, skippedEvents];
   return drawn.laneArea.excerpt ? checks.flatMap((check) => check(drawn).slice(0, 3)) : [];
 }
 
@@ -192,6 +206,20 @@ describe('a timeline that was made wrong', () => {
     const flights = laneArea.excerpt.flights.filter(({ send }) => run.trace.word(send).toLowerCase() !== 'prepare');
     const wrong = { ...drawn, laneArea: { ...laneArea, excerpt: { ...laneArea.excerpt, flights } } };
     expect(defectsOf(wrong).join()).toMatch(/is missing.*has no request/);
+  });
+
+  it('is found to draw a part of a heartbeat', () => {
+    const run = galleryRun('raft/leader-paused');
+    const { laneArea, ...drawn } = timelineOf(run, { window: { from: 3_100_000, to: 3_400_000 } });
+    const { trace } = run;
+    const beat = laneArea.excerpt.flights.find(({ send }) =>
+      run.protocol.isRoutine(trace.word(send), payloadOf(trace, send)),
+    );
+    const flights = laneArea.excerpt.flights.filter((one) => one !== beat);
+    expect(defectsOf({ ...drawn, laneArea })).toEqual([]);
+    expect(
+      defectsOf({ ...drawn, laneArea: { ...laneArea, excerpt: { ...laneArea.excerpt, flights } } }).join(),
+    ).toContain('is split');
   });
 
   it('is found to count nothing', () => {

@@ -25,10 +25,17 @@ const VIEWS = [
   { clocks: 'vector' },
 ];
 
-function unreadable({ texts, layers, laneArea: { scale, rows } }) {
-  const frame = padded({ x: 0, y: 0, width: scale.width, height: rows.height }, 1);
+function unreadable({ texts, layers, state, stateTexts, input, left, laneArea: { scale, rows } }) {
   return [
-    ...(/NaN|undefined|Infinity|:null/.exec(JSON.stringify(layers)) ?? []),
+    ...(/NaN|undefined|Infinity|:null/.exec(JSON.stringify([layers, state])) ?? []),
+    ...illegible(texts, scale.width, rows.height),
+    ...illegible(stateTexts, input.width - left - scale.width, rows.height),
+  ];
+}
+
+function illegible(texts, width, height) {
+  const frame = padded({ x: 0, y: 0, width, height }, 1);
+  return [
     ...texts.filter(({ box }) => !contains(frame, box)).map(({ text }) => `cut off: ${text}`),
     ...texts.flatMap((a, index) =>
       texts

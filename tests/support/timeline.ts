@@ -24,5 +24,14 @@ export function timelineOf(run, { at = atOnce(keyMoment(run)).at, ...options } =
   const texts = Object.values(layers)
     .flat()
     .filter(({ kind }) => kind === 'text');
-  return { ...frame, input, layers, arrows, texts, words: texts.map(({ text }) => text) };
+  const stateTexts = frame.state.filter(({ kind }) => kind === 'text');
+  return {
+    ...frame,
+    input,
+    layers,
+    arrows,
+    texts,
+    words: [...texts, ...stateTexts].map(({ text }) => text),
+    stateTexts,
+  };
 }

@@ -1,30 +1,26 @@
-/** A picture that stands alone under its sentence is a slide: it has plain lanes, large words and one line for time. */
+/** A picture that stands alone under its sentence is a slide: it has large words and one line for time. */
 
 import { range } from 'd3';
 import type { Fault } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
-import { carries, hasOnly } from '../../story/moments/labels.ts';
-import { nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { path, type Shape } from '../shapes.ts';
 import type { Tick } from './axes/axis-ticks.ts';
 import type { Plane } from './axes/plane.ts';
-import type { Rows } from './axes/rows.ts';
 import { PAD, xOf } from './axes/scale.ts';
 import type { Excerpt } from './excerpt/excerpt.ts';
 import type { Fold } from './excerpt/folds.ts';
 import { lossesAt } from './faults/barriers.ts';
 import { isDividing } from './faults/walls.ts';
 import type { AnnotationInput } from './labels/annotation-input.ts';
-import { hasBand, stretchesIn } from './lanes/epochs.ts';
-import { epochOf, type RoleSpan, spansIn, spansOutside } from './lanes/lane-spans.ts';
+import { spansOutside } from './lanes/lane-spans.ts';
 import { linePath, stampPath } from './messages/arrow.ts';
 import { firstFrom } from './messages/endings.ts';
 import type { Spotlight } from './moment/spotlight.ts';
 
-type Roles = Pick<AnnotationInput, 'trace' | 'protocol' | 'spans' | 'tones' | 'named' | 'periods'>;
+type Roles = Pick<AnnotationInput, 'trace' | 'periods'>;
 
 /** Font sizes, px. Messages are chosen for the `planned` size, and the words then grow into the room that is left. */
 export const LONE_WORDS = { crowded: 13, planned: 16, squeezed: 18, largest: 21 } as const;
@@ -32,19 +28,6 @@ export const LONE_WORDS = { crowded: 13, planned: 16, squeezed: 18, largest: 21 
 export const SLIDE_WIDTH = 800;
 /** The least height of a lane, in ems. */
 export const LANE_EMS = 3.2;
-
-/** More changes of role are only stripes. */
-const MAX_ROLES = 16;
-
-/** The ribbons say who leads, so only two leaders at the moment or a new configuration need the band. */
-export function needsBand(input: Roles, view: TimeSpan, { moment }: Spotlight): boolean {
-  const { band } = input.protocol;
-  return stretchesIn(input, view).some(({ kind, from, to, epoch = 0 }) =>
-    band && 'step' in band
-      ? epoch > 1 || kind === 'contested'
-      : kind === 'contested' && from <= moment.at && moment.at <= to,
-  );
-}
 
 /** A bar that only holds a value must begin at a drawn event. Otherwise the value would seem to come from nowhere. */
 export function withToldPeriods<Input extends Roles>(input: Input, excerpt: Excerpt | undefined): Input {
@@ -59,99 +42,11 @@ export function withToldPeriods<Input extends Roles>(input: Input, excerpt: Exce
   return { ...input, periods: { ...periods, all } };
 }
 
-/** Whether a time of seeking votes or a lock matters: a candidate's or named process's present one, or any before a bad outcome. */
-function isSeeking(
-  { tones, protocol }: Roles,
-  id: string,
-  { role, from, to }: RoleSpan,
-  { moment, about }: Spotlight,
-): boolean {
-  if (tones.role(role) !== 'seeking') return false;
-  if (moment.event === undefined) return moment.result !== 'fine';
-  return (hasBand(protocol) || about.processes.includes(id)) && from <= moment.at && moment.at < to;
-}
-
-/** Roles that neither lead, nor have an epoch, nor belong to the moment become one blank stretch of their ribbon. */
-export function withToldRoles<Input extends Roles>(input: Input, spotlight: Spotlight): Input {
-  const { trace, spans, tones } = input;
-  const { moment } = spotlight;
-  const lanes = spans.lanes.map((lane, index) => {
-    const leads = ({ role }: RoleSpan) => tones.role(role) === 'leading';
-    // Beside a lane's time in the lead, its waiting would distract.
-    const hasLed = lane.roles.some((span) => leads(span) && span.from < moment.at);
-    const isTold = (span: RoleSpan) =>
-      leads(span) || (!hasLed && isSeeking(input, trace.lanes[index] ?? '', span, spotlight));
-    const roles: RoleSpan[] = [];
-    for (const span of lane.roles) {
-      const last = roles.at(-1);
-      if (isTold(span) || [span.from, span.to].includes(moment.at) || epochOf(span.detail)) roles.push(span);
-      else if (last?.to === span.from && last.role === undefined) roles[roles.length - 1] = { ...last, to: span.to };
-      else roles.push({ ...span, role: undefined });
-    }
-    return { ...lane, roles };
-  });
-  return { ...input, spans: { ...spans, lanes } };
-}
-
-/** The lanes that need no ribbon for this sentence. Each has its role, if that is steady and tells it apart. */
-export function steadyLanes(input: Roles, view: TimeSpan, spotlight: Spotlight): ReadonlyMap<number, string> {
-  const { moment, about, values, messages } = spotlight;
-  const { at, process } = moment;
-  const { trace, spans, tones, periods } = input;
-  const servers = spans.lanes
-    .slice(0, trace.serverCount)
-    .map(({ roles }) => spansIn(roles, view.from, view.to).filter(({ role }) => role !== undefined));
-  const areAlike = servers.length < 3 || new Set(servers.flat().map(({ role }) => role)).size < 2;
-  return new Map(
-    servers.flatMap((roles, lane) => {
-      const id = trace.lanes[lane] ?? '';
-      const isNamed = about.processes.includes(id);
-      const takesPart = isNamed || messages.some(({ to, weight }) => to === id && weight !== 'sibling');
-      const isSaid = hasBand(input.protocol) && isNamed ? hasOnly : carries;
-      const hasEpoch = takesPart && roles.some(({ detail }) => isSaid(epochOf(detail)?.text ?? '', about.values));
-      const states = roles.map(({ role, detail }) => {
-        const epoch = epochOf(detail);
-        const onlySends = id !== process && messages.some(({ from, weight }) => from === id && weight === 'key');
-        return epoch && !onlySends && hasEpoch ? `${role} ${epoch.text}` : role;
-      });
-      const hasBars = periods?.all.some(
-        ({ process, from, until }) => process === id && from < view.to && until > view.from,
-      );
-      const changes = new Set(states).size > 1;
-      const isTold = (span: RoleSpan) =>
-        (id === process && !values.some((one) => one.lane === lane)) ||
-        isSeeking(input, id, span, spotlight) ||
-        (span.from === at && tones.role(span.role) === 'leading') ||
-        (hasBand(input.protocol) && isNamed) ||
-        hasEpoch;
-      if (
-        hasBars ||
-        (changes && roles.length <= MAX_ROLES && roles.some(isTold)) ||
-        roles.some(({ role }) => role === tones.leader)
-      )
-        return [];
-      const title = tones.title(roles[0]?.role);
-      return [
-        [
-          lane,
-          changes ||
-          areAlike ||
-          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading') ||
-          nameOf(input.named, id).toLowerCase().includes(title.toLowerCase())
-            ? ''
-            : title,
-        ] as const,
-      ];
-    }),
-  );
-}
-
-/** The steady lanes at which nothing is drawn but values. They need one line of height. */
+/** The servers without roles at which nothing is drawn. They need one line of height. */
 export function bystanders(
   { trace, scenario, protocol }: Simulation,
   { events, flights }: Excerpt,
   { moment, about, values, silences }: Spotlight,
-  steady: readonly number[],
 ): readonly number[] {
   const busy = new Set([
     ...events.map((id) => trace.lane(id)),
@@ -164,7 +59,9 @@ export function bystanders(
     ...scenario.faults.flatMap((one) => ('process' in one ? one.process : [])),
     ...marksIn(moment, 'timeline').map(({ on }) => on),
   ];
-  const quiet = steady.filter((lane) => !busy.has(lane) && !touched.includes(trace.lanes[lane]));
+  const quiet = range(protocol.roles.length > 1 || protocol.periods ? 0 : trace.serverCount).filter(
+    (lane) => !busy.has(lane) && !touched.includes(trace.lanes[lane]),
+  );
   return protocol.cut || busy.size < 2 ? [] : quiet;
 }
 
@@ -172,11 +69,6 @@ export function bystanders(
 export function isIdleWall(trace: Trace, fault: Fault, index: number, { about, span }: Spotlight): boolean {
   const isTold = about.faults.some((one) => one.index === index);
   return isDividing(fault) && !isTold && lossesAt(trace, fault, span.to).length === 0;
-}
-
-export function withLines(rows: Rows, lanes: ReadonlyMap<number, string>): Rows {
-  const thinned = rows.rows.map((row) => (lanes.has(row.lane) ? { ...row, edge: 1 } : row));
-  return { ...rows, rows: thinned, ordered: rows.ordered.flatMap(({ lane }) => thinned[lane] ?? []) };
 }
 
 /** A fold that holds nothing gets no column, because the dots of the time arrow already show it. */

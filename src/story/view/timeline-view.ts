@@ -1,7 +1,7 @@
 /** The choices on the timeline that links and pictures keep. */
 
 import type { Micros } from '../../core/model/scenario.ts';
-import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
+import type { ShownClock } from '../../core/model/trace/logical-clock.ts';
 import type { LinkView } from '../../core/scenario/link/link-view.ts';
 import type { Selection } from './selection.ts';
 import type { TimeSpan } from './time-span.ts';
@@ -11,7 +11,7 @@ export interface TimelineView {
   /** Defaults to the chapter, or in true time to as much around the moment as can be read. */
   readonly window?: TimeSpan | undefined;
   readonly isTrueTime?: boolean | undefined;
-  readonly clocks?: ClockKind | 'none' | undefined;
+  readonly clocks?: ShownClock | 'none' | undefined;
   readonly selection?: Selection;
 }
 

@@ -19,7 +19,7 @@ interface EditorProps extends PointerOptions {
   readonly playhead: TrueTime | undefined;
   readonly open: DiagramPart | undefined;
   readonly onErase: (part: DiagramPart) => void;
-  /** These dots of a sheet are ringed while the menu of `dot` is open, and in rows while one points at it. */
+  /** These dots of a sheet are ringed after a press on `dot`, and in rows while one points at it. */
   readonly concurrentWith: (dot: number) => readonly number[];
 }
 
@@ -32,7 +32,6 @@ export function DiagramEditor(props: EditorProps) {
   const drawing = useMemo(() => drawLayout(layout), [layout]);
   const head = useMemo(() => drawLaneNames(layout), [layout]);
   const handles = useMemo(() => handlesOf(layout), [layout]);
-  const { preview, drawn: latest, handlers } = usePointer(props, handles);
   const across = playhead === undefined ? [] : lanes.map((_, lane) => layout.pointAt(lane, playhead));
   const onMove = (handle: Handle, { x, y }: Point) => {
     const dot = handle.of === 'dot' ? dots[handle.index] : undefined;
@@ -44,7 +43,15 @@ export function DiagramEditor(props: EditorProps) {
     return stroke ? `${stroke.fault} ${dots[index]?.events?.includes(stroke.stamps.from)}` : `${of} ${index}`;
   };
   const [pointed, setPointed] = useState<string>();
-  const asked = open ?? (sheet?.choices.hasRows ? handles.find((one) => keyOf(one) === pointed) : undefined);
+  const [pressed, setPressed] = useState<string>();
+  // As on the timeline, a press on an event compares it with the others. A second press opens its menu.
+  const press: EditorProps['onOpen'] = (part, anchor) => {
+    const compares = sheet !== undefined && part.of === 'dot' && keyOf(part) !== pressed;
+    setPressed(compares ? keyOf(part) : undefined);
+    if (!compares) onOpen(part, anchor);
+  };
+  const { preview, drawn: latest, handlers } = usePointer({ ...props, onOpen: press }, handles);
+  const asked = handles.find((one) => keyOf(one) === (pressed ?? (sheet?.choices.hasRows ? pointed : undefined)));
   const ringed =
     sheet && asked?.of === 'dot' ? props.concurrentWith(asked.index).flatMap((dot) => dots[dot] ?? []) : [];
   const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
@@ -67,6 +74,7 @@ export function DiagramEditor(props: EditorProps) {
         )}
         <Handles
           {...{ handles, open, onOpen, onMove, keyOf }}
+          onPress={press}
           onPoint={setPointed}
           drawn={latest}
           onErase={props.onErase}

@@ -2,7 +2,7 @@
 
 import type { ReactNode, RefObject } from 'react';
 import type { Fault, Scenario, TrueTime } from '../../core/model/scenario.ts';
-import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
+import type { ShownClock } from '../../core/model/trace/logical-clock.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Match, Verdict } from '../../core/sim/protocol/claims.ts';
@@ -13,6 +13,7 @@ import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
 import type { Change } from '../../draw/timeline/causality/change.ts';
 import type { FirstRoles } from '../../draw/timeline/lanes/lane-spans.ts';
 import type { Spotlight } from '../../draw/timeline/moment/spotlight.ts';
+import type { LaneValues } from '../../draw/timeline/moment/values.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../story/view/view.ts';
@@ -63,6 +64,8 @@ export interface TimelineProps extends Partial<Intents> {
   readonly cursor: TrueTime | undefined;
   /** The focus of the moment at the playhead. */
   readonly spotlight?: Spotlight | undefined;
+  /** The values of the processes at a time. Without it, there is no column for them. */
+  readonly stateAt?: ((at: TrueTime) => readonly LaneValues[]) | undefined;
   readonly selection: Selection;
   /** The event that the user has stepped to. It is marked, and the axis stands still. */
   readonly steppedTo?: EventId | undefined;
@@ -74,9 +77,9 @@ export interface TimelineProps extends Partial<Intents> {
   /** Whether to draw the transport's segments and steps. Defaults to false. */
   readonly segments?: boolean;
   /** The logical clock shown at events. Defaults to the protocol's own, if any. */
-  readonly clocks?: ClockKind | 'none' | undefined;
+  readonly clocks?: ShownClock | 'none' | undefined;
   /** Called when the user selects a clock. Without it the dropdown is hidden. */
-  readonly onClocks?: (clocks: ClockKind | 'none') => void;
+  readonly onClocks?: (clocks: ShownClock | 'none') => void;
 
   /** The user drew a line between two lanes. */
   readonly onDraw?: ((change: Redrawing) => void) | undefined;

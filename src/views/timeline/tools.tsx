@@ -3,7 +3,7 @@
 import { Portal } from 'radix-ui';
 import { useContext, useMemo } from 'react';
 import * as strings from '#strings/timeline-labels.ts';
-import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
+import type { ShownClock } from '../../core/model/trace/logical-clock.ts';
 import { extentOf } from '../../draw/timeline/axes/plane.ts';
 import { isToScale } from '../../draw/timeline/axes/scale.ts';
 import { foldWords, MIN_FOLD_WIDTH } from '../../draw/timeline/excerpt/folds.ts';
@@ -13,12 +13,14 @@ import styles from './tools.module.css';
 import { ToolsPlace } from './tools-place.ts';
 import type { Diagram } from './use-diagram.ts';
 
-const TITLES = { lamport: strings.lamport, vector: strings.vectors } as const;
+const TITLES = { lamport: strings.lamport, vector: strings.vectors, both: strings.bothClocks } as const;
 
 export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
   const { diagram, protocol, window, onClocks, onTrueTime, onResetZoom } = props;
   const { axis, clock, intents, duration, scale } = diagram;
-  const kinds: readonly ClockKind[] = protocol.logicalClock ? [protocol.logicalClock] : ['lamport', 'vector'];
+  const kinds: readonly ShownClock[] = protocol.logicalClock
+    ? [protocol.logicalClock, 'both']
+    : ['lamport', 'vector', 'both'];
   const place = useContext(ToolsPlace);
   const line = (
     <div className={styles.tools} style={{ height: place ? undefined : diagram.tools }} data-grip>
@@ -50,7 +52,9 @@ export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
           {window ? strings.resetZoom : strings.wholeRun}
         </button>
       )}
-      {diagram.narrow && !isToScale(scale) && <p>{strings.notToScale}</p>}
+      {diagram.narrow
+        ? !isToScale(scale) && <p>{strings.notToScale}</p>
+        : diagram.excerpt?.hidesRoutine && <p>{strings.routineLeftOut}</p>}
     </div>
   );
   return place === undefined

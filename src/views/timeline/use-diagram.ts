@@ -5,6 +5,7 @@ import { followScan } from '../../core/model/trace/scan.ts';
 import { ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
 import { shownClock } from '../../draw/timeline/causality/stamps.ts';
 import { grownSpans, type KnownSpans } from '../../draw/timeline/lanes/lane-spans.ts';
+import { callsOf, type KnownCalls } from '../../draw/timeline/lanes/operations.ts';
 import type { Periods } from '../../draw/timeline/lanes/periods.ts';
 import { tonesOf } from '../../draw/timeline/tones.ts';
 import { timeLeft } from '../../scheduling/scheduler.ts';
@@ -47,6 +48,7 @@ export function useDiagram(props: TimelineProps) {
     [protocol, processes, scenario.names],
   );
   const { spans } = useGrown((before?: KnownSpans) => grownSpans(trace, props.firstRoles, before));
+  const calls = useGrown((before?: KnownCalls) => callsOf(trace, before));
   const ticks = useTicks(protocol, geometry);
   const intents = useIntents(props);
   const lineIntents = useLineIntents(intents, scenario.faults.length, undefined);
@@ -84,6 +86,7 @@ export function useDiagram(props: TimelineProps) {
     tones,
     promptTitle,
     spans,
+    calls,
     ticks,
     intents,
     editing,

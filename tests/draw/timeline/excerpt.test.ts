@@ -103,13 +103,13 @@ describe('the lanes', () => {
     expect(drawn('raft/stale-leader-reads').words).toEqual(expect.arrayContaining(['x=10', 'x=14', 'x=14 ok']));
   });
 
-  it('put the sides of a partition together, and count its losses', () => {
+  it('put the sides of a partition together, and count its losses so far', () => {
     const {
-      laneArea: { rows, trace },
+      laneArea: { rows, trace, now },
       words,
     } = drawn('raft/stale-leader-reads');
     expect(rows.ordered.map(({ lane }) => trace.lanes[lane]).join(' ')).toBe('S1 S2 S3 C1 S4 S5 C2');
-    const lost = trace.landmarks().filter((id) => trace.kind(id) === 'lost');
+    const lost = trace.landmarks().filter((id) => trace.kind(id) === 'lost' && trace.at(id) <= now);
     expect(words).toContain(`partition: ${lost.length} messages lost`);
   });
 
@@ -135,11 +135,11 @@ it('has the last heartbeats of a run that has nothing else', () => {
 
 it('keeps overlapping operations as low as single ones', () => {
   const { layers, laneArea } = drawn('rpc/asynchronous', { standsAlone: true });
-  const heights = layers.lines.filter(({ kind, stroke }) => kind === 'rect' && stroke).map(({ box }) => box.height);
+  const heights = layers.lines.filter(({ kind, fill }) => kind === 'rect' && fill).map(({ box }) => box.height);
   expect(heights.length).toBeGreaterThan(1);
   expect(Math.max(...heights)).toBeLessThan(2 * laneArea.rows.wordSize);
 });
 
 it('writes the title of an earlier moment once', () => {
-  expect(drawn('timeouts/slow-spell', { standsAlone: true }).words.filter((one) => one === 'Timeout')).toHaveLength(1);
+  expect(drawn('two-phase-commit/all-vote-yes').words.filter((one) => one === 'Call for votes')).toHaveLength(1);
 });

@@ -57,9 +57,8 @@ it('has the result of an operation whose reply it draws', () => {
   expect(still('rpc/retried-with-key').words).toContain('rent+=700 ok');
 });
 
-it('pins a note to the retry that it tells, and draws the repeated reply', () => {
-  const { layers, arrows } = still('rpc/retried-with-key');
-  const ground = layers.focus.find(({ kind, label, box }) => kind !== 'text' && box && label?.includes('tries again'));
-  expect(centreOf(ground.box).x).toBeCloseTo(arrows[2].points[0].x, 0);
+it('names the retry at its event, and draws the repeated reply', () => {
+  const { texts, arrows } = still('rpc/retried-with-key');
+  expect(centreOf(texts.find(({ text }) => text === 'Client retries').box).x).toBeCloseTo(arrows[2].points[0].x, -2);
   expect(arrows.at(-1)).toMatchObject({ step: 4, words: 'receipt 1' });
 });

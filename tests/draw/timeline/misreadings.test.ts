@@ -69,7 +69,8 @@ describe.each([{}, { standsAlone: true }])('%o', (view) => {
   });
 
   it('has dots and no timestamps when the clock is switched off', () => {
-    expect(atEnd(NAMED, { clocks: 'none' }).layers.stamps).toHaveLength(4);
+    const { lines, stamps } = atEnd(NAMED, { clocks: 'none' }).layers;
+    expect([lines.filter(({ kind, fill }) => kind === 'rect' && fill === 'ink').length, stamps.length]).toEqual([4, 0]);
     for (const text of [NAMED, PASSING]) expect(atEnd(text, { clocks: 'none' }).words.join()).not.toMatch(/\d/);
   });
 

@@ -38,10 +38,10 @@ it('has the first try of a message that is sent again', () => {
 });
 
 it('lines logs up under their indices', () => {
-  const { texts } = still('raft/figure-7');
-  const { x } = centreOf(texts.find((one) => one.text === '11').box);
+  const { stateTexts: texts } = still('raft/figure-7');
+  const { x } = centreOf(texts.find((one) => one.text === '8').box);
   const column = texts.filter((one) => /^\d$/.test(one.text) && Math.abs(centreOf(one.box).x - x) < 1);
-  expect(column.map((one) => one.text)).toEqual(['6', '7', '3']);
+  expect(column.map((one) => one.text)).toEqual(['8', '6', '6', '6', '6', '3']);
 });
 
 it.each([{ standsAlone: true }, {}, { height: 300 }])(
@@ -51,8 +51,8 @@ it.each([{ standsAlone: true }, {}, { height: 300 }])(
       'raft seed=42 clients=2 duration=3s\n@500ms..2s partition S4,S5,C1/S1,S2,S3,C2\n@300ms C1 write x=1\n@600ms C1 write x=2\n@1s C2 write x=3',
     );
     const { at } = moments(run).find((one) => one.text.includes('replaces its entries'));
-    const { words } = timelineOf(run, { at, ...view });
-    expect(words.filter((one) => one === 'log')).toHaveLength(5);
+    const { words, stateTexts } = timelineOf(run, { at, ...view });
+    expect(stateTexts.filter(({ text }) => text === 'x=1')).toHaveLength(5);
     expect(words).toEqual(expect.arrayContaining(['t1', 't2']));
   },
 );

@@ -13,12 +13,14 @@ const drawn = (run, options) => timelineOf(run, { at: run.reached, spotlight: un
 
 describe('the words of the timeline', () => {
   it('say a broadcast once, its replies, and each decision', () => {
-    const { words: texts } = drawn(galleryRun('two-phase-commit/all-vote-yes'), {
+    const { texts: shapes } = drawn(galleryRun('two-phase-commit/all-vote-yes'), {
       window: { from: 0, to: 250_000 },
       width: 1600,
     });
-    const count = (text) => texts.filter((one) => one === text).length;
-    expect(['prepare x=1', 'commit', 'decides commit'].map(count)).toEqual([1, 1, 4]);
+    const texts = shapes.map(({ text }) => text);
+    // A decision's label has a short form, which is the word of the message.
+    const count = (words) => texts.filter((one) => words.test(one)).length;
+    expect([/^prepare x=1$/, /^(decides )?commit$/].map(count)).toEqual([1, 1 + 4]);
     expect(texts).toContain('vote yes');
   });
 

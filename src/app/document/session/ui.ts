@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import type { ShownClock } from '../../../core/model/trace/logical-clock.ts';
 import type { EffectPath } from '../../../story/answer/effect-path.ts';
 import { DIAGRAM_FIGURE, figureNamed, figureTitles, INSPECTOR_TABS } from '../../../story/figure-titles.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
@@ -58,7 +58,7 @@ export interface Ui {
   /** Whether the transport's segments are drawn in the timeline. */
   readonly segments: boolean;
   /** The logical clock at the events of the timeline; undefined: the protocol's own, if it has one. */
-  readonly clocks: ClockKind | 'none' | undefined;
+  readonly clocks: ShownClock | 'none' | undefined;
   /** Files that were dropped on the page, for the import dialog. */
   readonly dropped: readonly File[];
   /** Processes, rows and types of messages that a lesson points to. */

@@ -278,8 +278,8 @@ function DragAnswer() {
 }
 
 /** The figure's share of the height, above one timeline and above the two of a what-if; and of the width. */
-const FIGURE_SHARE = { usual: 0.5, forked: 0.3, beside: 0.38 } as const;
-/** In a picture that is this wide and no higher, the figure stands beside the timeline, px. */
+const FIGURE_SHARE = { usual: 0.5, forked: 0.3, beside: 0.4 } as const;
+/** In a picture that is this wide and no higher, the figure stands to the right of the timeline, as its present, px. */
 const SIDE_BY_SIDE = { width: 820, height: 700 } as const;
 
 interface PictureProps extends View {
@@ -323,9 +323,9 @@ function Picture({ pane, figure, chosenMap: map, hasPlot, hasFaults, hasChoices 
       {pane === 'both' && (
         <Divider
           name={strings.heightOfTheStage}
-          value={share}
+          value={isBeside ? 1 - share : share}
           vertical={isBeside}
-          onChange={(next) => setShares({ ...shares, [kind]: next })}
+          onChange={(next) => setShares({ ...shares, [kind]: isBeside ? 1 - next : next })}
         />
       )}
       {pane !== 'stage' && (

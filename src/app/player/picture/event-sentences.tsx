@@ -44,7 +44,7 @@ export function Verdict({ event, other, children }: ComparedProps) {
     return whenMoved(session, end);
   }, [event, other, isAtStart]);
   if (Math.max(event, other) >= trace.length) return children;
-  return <Words parts={verdictOn(run, event, other, clocks)} />;
+  return <Words parts={verdictOn(run, event, other, clocks === 'both' ? 'vector' : clocks)} />;
 }
 
 export function StepSentence({ event, children }: StepProps) {

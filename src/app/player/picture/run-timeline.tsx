@@ -1,11 +1,13 @@
 /** The timeline, wired to the session. */
 
-import { useMemo } from 'react';
-import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import { useCallback, useMemo } from 'react';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { ShownClock } from '../../../core/model/trace/logical-clock.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { firstRolesOf } from '../../../draw/timeline/lanes/first-roles.ts';
 import { captionerOf } from '../../../draw/timeline/messages/captions.ts';
 import type { Spotlight } from '../../../draw/timeline/moment/spotlight.ts';
+import { stateAt } from '../../../draw/timeline/moment/values.ts';
 import { chapterOf } from '../../../store/chapter.ts';
 import { originOf } from '../../../story/origin.ts';
 import type { Selection } from '../../../story/view/selection.ts';
@@ -52,6 +54,10 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const say = useMemo(() => captionerOf(simulation), [simulation]);
   const cursor = useCursor();
   const spotlight = useSpotlight(simulation, cursor);
+  const hidesNotes = useUi((state) => state.hidesNotes);
+  const state = useCallback((at: TrueTime) => (hidesNotes ? [] : stateAt(simulation, at)), [simulation, hidesNotes]);
+  // A figure beside the timeline has the state.
+  const hasState = useUi(({ shownPane }) => shownPane !== 'both') && !path && !paired.other;
   const selection = useSession((state) => state.selection);
   const steppedTo = useSession((state) => state.steppedTo);
   const hover = useSession((state) => state.hover);
@@ -73,6 +79,7 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
       folding={folding}
       say={say}
       spotlight={paired.other ? undefined : (path ?? spotlight)}
+      stateAt={hasState ? state : undefined}
       frozen={path !== undefined}
       onTrueTime={session.showTrueTime}
       onAxis={reportAxis}
@@ -126,6 +133,6 @@ function reportAxis(axis: FoldedAxis | undefined): void {
   session.setAxis(axis);
 }
 
-function chooseClocks(clocks: ClockKind | 'none'): void {
+function chooseClocks(clocks: ShownClock | 'none'): void {
   useUi.setState({ clocks });
 }

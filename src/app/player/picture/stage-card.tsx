@@ -3,6 +3,7 @@
 import { use } from 'react';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
+import type { SceneInput } from '../../../draw/scene/input/scene-input.ts';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -52,6 +53,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   // A lesson's own questions are answered by a press on the scene.
   const isStory = useIsStory();
   const Scene = useHasHold() && !isStory ? use(HeldScene) : RunScene;
+  const isPaired = useUi(({ shownPane }) => shownPane === 'both') && !isStory;
   const isClosing = useIsClosing() && outcome !== undefined;
   return (
     <div className={classes(controls.column, styles.scene)}>
@@ -64,6 +66,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         moment={moment}
         outcome={outcome}
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
+        {...(isPaired && { amend: withoutPast })}
         only={only}
         hidesNotes={hidesNotes}
         hidesFuture={hidesFuture}
@@ -72,6 +75,11 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
       {isClosing && <ClosingCard figure={figure} />}
     </div>
   );
+}
+
+/** The timeline beside the figure has the messages that have arrived. */
+function withoutPast(input: SceneInput): SceneInput {
+  return { ...input, focus: input.focus.filter(({ message }) => message?.fate === 'under way') };
 }
 
 /** Its code comes with the fault track. */

@@ -7,7 +7,6 @@ import { spotlightWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/moment/spotlight.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { useVeil } from '../../document/session/veil.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
 import { useLiveMoment, useShownMoment } from './use-moment.ts';
 
@@ -21,15 +20,14 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   const moment = told && told.at <= cursor ? told : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
   const openRule = useUi((state) => state.openRule);
-  const isPresented = useVeil() === 'presenter';
   const place = useFlawPlace();
   // The figure beside it has the state and the deciding comparison.
   const isPaired = useUi((state) => state.shownPane === 'both');
   const spotlight = useMemo(() => {
-    const lit = moment && { ...spotlightOf(simulation, moment), isPresented };
+    const lit = moment && spotlightOf(simulation, moment);
     if (lit === undefined || hidesNotes) return lit && withoutNotes(lit);
     return spotlightWithFlaw(isPaired ? lit : withValues(simulation, lit, openRule), place);
-  }, [simulation, moment, hidesNotes, isPresented, isPaired, openRule, place]);
+  }, [simulation, moment, hidesNotes, isPaired, openRule, place]);
   // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
   const span = moment?.at === cursor || cursor >= simulation.reached ? spotlight?.span : undefined;
 

@@ -2,11 +2,14 @@
  * The logical clock that the page shows. It is the protocol's own if its processes record `stamp` steps, and the
  * kernel's otherwise. All views read it here, so that they agree.
  */
+import { memoize } from '../../base/memoize.ts';
 import { ticks } from './causality.ts';
 import type { Trace } from './trace.ts';
 import type { EventId } from './trace-event.ts';
 
 export type ClockKind = 'lamport' | 'vector';
+/** The timestamps that the timeline shows. */
+export type ShownClock = ClockKind | 'both';
 /** A Lamport timestamp, or a vector indexed by lane. */
 export type ClockValue = number | readonly number[];
 
@@ -51,7 +54,7 @@ export function stampOf(trace: Trace, event: EventId): EventId | undefined {
 }
 
 /** Set `own` if the processes keep this clock themselves. */
-export function readClock(trace: Trace, event: EventId, kind: ClockKind, own: boolean): ClockReadingAt | undefined {
+export function readClock(trace: Trace, event: EventId, kind: ShownClock, own: boolean): ClockReadingAt | undefined {
   if (own) {
     const stamp = stampOf(trace, event);
     return stamp === undefined ? undefined : (trace.extra(stamp) as StampDetail); // the detail of a `stamp` step
@@ -77,6 +80,30 @@ export function eventsKnown(trace: Trace, event: EventId, lane: number, own: boo
   for (let counter = 1; counter <= known; counter += 1) if (isStamp(trace, trace.tick(lane, counter))) stamps += 1;
   return stamps;
 }
+
+/** An event's vector and Lamport timestamps, such as `[2 2 0] L4`. The clock that the processes do not keep counts their stamps. */
+export function bothClocksText(trace: Trace, event: EventId, own: boolean): string {
+  const stamp = own ? stampOf(trace, event) : undefined;
+  if (stamp === undefined) return `${clockText([...trace.vectorOf(event)])} L${trace.lamport(event)}`;
+  const { value } = trace.extra(stamp) as StampDetail; // the detail of a `stamp` step
+  return typeof value === 'number'
+    ? `${clockText(trace.lanes.map((_, lane) => eventsKnown(trace, stamp, lane, true)))} L${value}`
+    : `${clockText(value)} L${stampDepths(trace).get(stamp)}`;
+}
+
+/** The length of the longest chain of stamps that ends at each. */
+const stampDepths = memoize((trace: Trace): ReadonlyMap<EventId, number> => {
+  const depths = new Map<EventId, number>();
+  const latest = new Map<number, number>();
+  for (const id of trace.steps('stamp')) {
+    const handler = trace.cause(id);
+    const sent = handler >= 0 && trace.kind(handler) === 'receive' ? stampOf(trace, trace.cause(handler)) : undefined;
+    const depth = Math.max(latest.get(trace.lane(id)) ?? 0, depths.get(sent ?? -1) ?? 0) + 1;
+    depths.set(id, depth);
+    latest.set(trace.lane(id), depth);
+  }
+  return depths;
+});
 
 /** E.g. `6` or `[2 2 0]`. */
 export function clockText(value: ClockValue): string {

@@ -29,7 +29,7 @@ export interface LinkView {
 export const MAX_QUESTION_LENGTH = 200;
 
 /** As links write them. */
-const CLOCKS = { lamport: 'lamport', vector: 'vectors', none: 'none' } as const;
+const CLOCKS = { lamport: 'lamport', vector: 'vectors', both: 'both', none: 'none' } as const;
 
 /** E.g. `t=3000` and `view=chain`. */
 export function viewPairs({
@@ -102,7 +102,7 @@ export function decodeView(pairs: readonly string[]): LinkView {
 
 function timelinePairs(values: ReadonlyMap<string, string>): LinkView {
   const [from = 0, to = 0] = values.get('window')?.split('-').map(readTime) ?? [];
-  const clocks = (['lamport', 'vector', 'none'] as const).find((kind) =>
+  const clocks = (['lamport', 'vector', 'both', 'none'] as const).find((kind) =>
     [kind, CLOCKS[kind]].some((word) => word === values.get('clocks')),
   );
   const events = values.get('events') ?? '';

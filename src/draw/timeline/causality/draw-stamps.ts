@@ -69,7 +69,7 @@ function drawPassing(points: readonly Point[], box: Box, stroke: Color): readonl
 /** More dots would merge into a line. */
 const MAX_DOTS = 400;
 
-/** The events of a protocol's own clock, without their timestamps. */
+/** The events of a protocol's own clock. A timestamp covers its dot, so no event is lost where one has no room. */
 export function drawEventDots(input: AnnotationInput): readonly Shape[] {
   const { trace, rows, scale, excerpt, reached } = input;
   const { from, to } = shown(scale);

@@ -5,11 +5,12 @@ import * as strings from '#strings/timeline-labels.ts';
 import { clamp, lengthOf } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import {
-  type ClockKind,
+  bothClocksText,
   type ClockReadingAt,
   clockText,
   isStamp,
   readClock,
+  type ShownClock,
 } from '../../../core/model/trace/logical-clock.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
@@ -54,7 +55,7 @@ export interface ClockInput {
   readonly rows: Rows;
   readonly scale: TimeScale;
   readonly reached: TrueTime;
-  readonly kind: ClockKind;
+  readonly kind: ShownClock;
   /** The protocol's processes keep this clock themselves. */
   readonly own: boolean;
   /** Only these events have their timestamps. Defaults to all that have room. */
@@ -77,7 +78,7 @@ export function placeStamps(input: ClockInput): PlacedStamps {
   const { rows } = input;
   const counted = countedEvents(input);
   // Choose the font size that fits the most timestamps.
-  const { fontSize, stamps } = [rows.wordSize, Math.min(rows.wordSize, 16), Math.min(rows.wordSize, 13)]
+  const { fontSize, stamps } = [...new Set([rows.wordSize, 16, 13, 11].map((size) => Math.min(size, rows.wordSize)))]
     .map((size) => ({ fontSize: size, stamps: placed(input, counted, size) }))
     .reduce((best, next) => (next.stamps.length > best.stamps.length ? next : best));
   const height = fontSize * STAMP.height;
@@ -105,7 +106,7 @@ function countedEvents({ trace, scale, reached, kind, own, events, first = [] }:
   );
   const exact = (event: EventId) => {
     const reading = first.includes(event) && !own ? readClock(trace, event, kind, own) : undefined;
-    return reading && { event, text: clockText(reading.value), isExact: true };
+    return reading && { event, text: textOf(trace, event, reading, kind, own), isExact: true };
   };
   return [...group(wanted, (id) => spotOf(trace, id)).values()].flatMap(
     ([event = 0]) => exact(event) ?? stampAtSpot(trace, event, kind, own) ?? [],
@@ -113,17 +114,21 @@ function countedEvents({ trace, scale, reached, kind, own, events, first = [] }:
 }
 
 /** The timestamp at the point of `event`. With the kernel's clocks, simultaneous events of one process share it. */
-export function stampAtSpot(trace: Trace, event: EventId, kind: ClockKind, own: boolean): Counted | undefined {
+export function stampAtSpot(trace: Trace, event: EventId, kind: ShownClock, own: boolean): Counted | undefined {
   const stamps = eventsAtSpot(trace, event)
     .filter((id) => (own ? isStamp(trace, id) : !isTransportStep(trace, id)))
     .flatMap((id) => {
       const reading = readClock(trace, id, kind, own);
-      return reading ? [{ event: id, text: clockText(reading.value) }] : [];
+      return reading ? [{ event: id, text: textOf(trace, id, reading, kind, own) }] : [];
     });
   const [first] = stamps;
   const last = stamps.at(-1);
   if (own || !first || !last) return stamps.find((one) => one.event === event) ?? first;
-  return { event: first.event, text: first === last || kind === 'vector' ? last.text : `${first.text}–${last.text}` };
+  return { event: first.event, text: first === last || kind !== 'lamport' ? last.text : `${first.text}–${last.text}` };
+}
+
+function textOf(trace: Trace, event: EventId, { value }: ClockReadingAt, kind: ShownClock, own: boolean): string {
+  return kind === 'both' ? bothClocksText(trace, event, own) : clockText(value);
 }
 
 /** In ems. */
@@ -131,15 +136,21 @@ export function stampWidth(words: string): number {
   return Math.max(STAMP.height, emsOf(words, stampFont(20)) + STAMP.beside);
 }
 
+/** On a sheet, a stamp may stand aside by these shares of its width. It still lies on its event. */
+const SHIFTS = [0, 0.2, -0.2, 0.4, -0.4];
+
 /** Skips any stamp that would cover an earlier one of the list. */
 function placed(input: ClockInput, counted: readonly Counted[], size: number): readonly PlacedStamp[] {
   const stamps: PlacedStamp[] = [];
   for (const stamp of counted) {
     const width = stampWidth(stamp.text) * size;
     const point = pointOf(input, stamp.event);
-    const x = clamp(point.x, width / 2 + 1, input.scale.width - width / 2 - 1);
-    const isCovered = stamps.some((one) => one.y === point.y && Math.abs(one.x - x) < (one.width + width) / 2 + 2);
-    if (!isCovered) stamps.push({ ...stamp, x, y: point.y, width });
+    const x = (input.own ? SHIFTS : [0])
+      .map((share) => clamp(point.x + share * width, width / 2 + 1, input.scale.width - width / 2 - 1))
+      .find(
+        (tried) => !stamps.some((one) => one.y === point.y && Math.abs(one.x - tried) < (one.width + width) / 2 + 2),
+      );
+    if (x !== undefined) stamps.push({ ...stamp, x, y: point.y, width });
   }
   return stamps.sort((a, b) => a.event - b.event);
 }
@@ -186,7 +197,7 @@ export function jumpText({ value, before, received }: ClockReadingAt): string | 
 /** A protocol's own clock is shown unless it is switched off, and the kernel's clocks only if they are chosen. */
 export function shownClock(
   { logicalClock }: Pick<ProtocolDefinition, 'logicalClock'>,
-  chosen: ClockKind | 'none' | undefined,
-): ClockKind | undefined {
-  return chosen === 'none' ? undefined : (logicalClock ?? chosen);
+  chosen: ShownClock | 'none' | undefined,
+): ShownClock | undefined {
+  return chosen === 'none' ? undefined : chosen === 'both' ? chosen : (logicalClock ?? chosen);
 }

@@ -24,7 +24,7 @@ export function idleLanes(
     ...visibilityIn(spotlight?.moment, 'timeline').shown.map((one) => trace.lanes.indexOf(String(one))),
     ...flights.flatMap(({ send }) => [trace.from(send), trace.to(send)]),
     ...events.map((id) => trace.lane(id)),
-    ...(spotlight?.values.map(({ lane }) => lane) ?? []),
+    ...(spotlight?.values.flatMap(({ lane, note, items }) => (note || items[0]?.column ? lane : [])) ?? []),
     ...[...targets, ...(spotlight?.silences.flatMap(({ from, to }) => [from, to]) ?? [])].map((id) =>
       trace.lanes.indexOf(id),
     ),

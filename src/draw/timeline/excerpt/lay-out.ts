@@ -2,7 +2,8 @@
 
 import { sum } from 'd3';
 import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
-import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import { findSend } from '../../../core/model/trace/find-send.ts';
+import type { ShownClock } from '../../../core/model/trace/logical-clock.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { Spacing } from '../../../story/view/spacing.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -19,7 +20,7 @@ export interface Layout {
   readonly duration: Micros;
   /** The width of the view, in ems. */
   readonly room: number;
-  readonly clock: ClockKind | undefined;
+  readonly clock: ShownClock | undefined;
   readonly at: TrueTime;
   readonly spotlight?: Spotlight | undefined;
   readonly isFile?: boolean | undefined;
@@ -101,7 +102,8 @@ export function foldedAxis(layout: Layout, span: TimeSpan, budget: number): Axis
     .slice(0, MAX.moments)
     .map(({ story, moment }) => ofMoment(story, story.spotlightOf(moment)));
   const isAtEvent = layout.stories.length > 1 || layout.spotlight?.moment.event !== undefined;
-  const wanted = isAtEvent ? [...nearest.slice(0, 1), ...moments, ...nearest.slice(1)] : [...moments, ...nearest];
+  const hit = nearestTo(at, hitExchanges(first, news), MAX.others).map((one) => ({ story: first, exchanges: [one] }));
+  const wanted = [...nearest.slice(0, Number(isAtEvent)), ...hit, ...moments, ...nearest.slice(Number(isAtEvent))];
   return wanted.reduce<ReturnType<typeof axisWith>>(
     (best, opening) => {
       const tried = axisWith([...best.opened, opening]);
@@ -109,6 +111,14 @@ export function foldedAxis(layout: Layout, span: TimeSpan, budget: number): Axis
     },
     axisWith(layout.spotlight ? [ofMoment(first, layout.spotlight)] : []),
   ).axis;
+}
+
+/** Those with a message that a fault drops, delays or duplicates. */
+function hitExchanges({ run }: Story, news: readonly Exchange[]): readonly Exchange[] {
+  const named = run.scenario.faults
+    .slice(-MAX.others)
+    .flatMap((one) => ('message' in one ? (findSend(run.trace, one.message) ?? []) : []));
+  return named.length === 0 ? [] : news.filter(({ sends }) => named.some((send) => sends.includes(send)));
 }
 
 /** Exchanges that are drawn together, or not at all. */

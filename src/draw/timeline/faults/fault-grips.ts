@@ -27,7 +27,7 @@ const LEAST_HEIGHT = 14;
 
 type GripInput = Plane & Pick<AnnotationInput, 'faults' | 'spans'>;
 
-/** `words`: those that are shown. The faint future has none. */
+/** `words`: those that are shown. */
 export function gripsOf(input: GripInput, named: readonly FaultWords[], words: readonly Shape[]): readonly FaultGrip[] {
   const grips = input.faults.flatMap((fault, index) => {
     const own = named.filter((one) => one.fault === fault);
@@ -36,7 +36,7 @@ export function gripsOf(input: GripInput, named: readonly FaultWords[], words: r
     const labels = isOutage
       ? boxes.flatMap((box) => outageLabels(box, words))
       : own.flatMap(({ shapes }) =>
-          shapes.flatMap((shape) => (shape.kind === 'rect' && words.includes(shape) ? shape.box : [])),
+          shapes.flatMap((shape) => (shape.kind === 'text' && words.includes(shape) ? shape.box : [])),
         );
     return boxes.length + labels.length > 0 ? { index, boxes, labels } : [];
   });
@@ -64,12 +64,13 @@ function outageBox(input: GripInput, fault: Extract<Fault, { kind: 'crash' | 'pa
   return { ...extentOf(input, span), y: row.y - row.edge, height: 2 * row.edge };
 }
 
-/** The words on the outage, or beside it if it is short. */
+/** The words beside the outage. */
 function outageLabels(box: Box, words: readonly Shape[]): readonly Box[] {
   return words.flatMap((shape) =>
     shape.kind === 'text' &&
     shape.fill === 'fault' &&
-    overlaps(shape.box, padded(box, [crashed, paused].includes(shape.text) ? shape.font.size : -2))
+    overlaps(shape.box, padded(box, shape.font.size)) &&
+    [crashed, paused].some((word) => shape.text.includes(word))
       ? shape.box
       : [],
   );

@@ -12,8 +12,8 @@ export interface Item {
   readonly text: string;
   readonly isLabel?: boolean;
   readonly cell?: CellContent;
-  /** In a table of logs: the width of its column in ems, and the ruler's word above it. */
-  readonly column?: { readonly width: number; readonly heading: string };
+  /** In a table of logs: the width of its column in ems, the ruler's word above it, and how much it matters. */
+  readonly column?: { readonly width: number; readonly heading: string; readonly weight: number };
   /** The sentence is about this cell. */
   readonly isFramed?: boolean;
 }
@@ -64,11 +64,6 @@ export function itemWidth({ text: words, isLabel, cell, column }: Item): number 
     (cell ? EM.cell + emsOf(cell.subscript ?? '') * 0.95 : 0) +
     (isLabel ? EM.gap : 0)
   );
-}
-
-/** In ems of the small font. */
-export function valueWidth(items: readonly Item[]): number {
-  return items.length === 0 ? 0 : sum(items, itemWidth) + 2 * EM.gap;
 }
 
 export function rowsThatFit(rows: readonly RowContent[], isSaid: IsSaid): readonly RowContent[] {

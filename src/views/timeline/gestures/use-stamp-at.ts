@@ -3,7 +3,7 @@ import { least } from 'd3';
 import { useMemo } from 'react';
 import { distance, type Point } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
-import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import type { ShownClock } from '../../../core/model/trace/logical-clock.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Plane } from '../../../draw/timeline/axes/plane.ts';
 import { firstStamped, NO_CLOCKS, placeStamps } from '../../../draw/timeline/causality/stamps.ts';
@@ -14,7 +14,7 @@ import type { TimelineProps } from '../timeline-props.ts';
 import { REACH } from './hit.ts';
 
 interface StampOptions extends Pick<Plane, 'rows' | 'scale'>, Pick<TimelineProps, 'trace' | 'protocol' | 'selection'> {
-  readonly clock: ClockKind | undefined;
+  readonly clock: ShownClock | undefined;
   readonly lit: Spotlight | undefined;
   readonly reached: TrueTime;
   readonly excerpt: Excerpt | undefined;
@@ -35,7 +35,7 @@ export function useStampAt({
   lit,
 }: StampOptions): StampAt {
   const own = protocol.logicalClock !== undefined;
-  const kind = protocol.logicalClock ?? clock;
+  const kind = clock ?? protocol.logicalClock;
   const { stamps } = useMemo(() => {
     const first = firstStamped(selectedEvents(trace, selection), lit);
     return kind ? placeStamps({ trace, rows, scale, reached, kind, own, first, events: excerpt?.events }) : NO_CLOCKS;
