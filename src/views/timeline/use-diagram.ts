@@ -121,15 +121,19 @@ function useIntents(given: Partial<Intents>): Intents {
 
 function ignore(): void {}
 
+/** So many of the last faults have their times on the axis before anything else has. */
+const MAX_DATED = 40;
+
 function useTicks(
   { logicalClock }: TimelineProps['protocol'],
-  { scale, duration, axis }: ReturnType<typeof useGeometry>,
+  { scale, duration, axis, excerpt, faults }: ReturnType<typeof useGeometry>,
 ) {
   const hasTimes = logicalClock === undefined || scale.spacing === undefined;
   return useMemo(() => {
-    const ends = axis?.folds.flatMap(({ from, to }) => [to, from]);
-    return hasTimes ? ticksOf(scale, duration, ends) : [];
-  }, [axis, hasTimes, scale, duration]);
+    const landmarks = excerpt ? [...excerpt.moments, ...faults.slice(-MAX_DATED)].map(({ at }) => at) : [];
+    const ends = axis?.folds.flatMap(({ from, to }) => [to, from]) ?? [];
+    return hasTimes ? ticksOf(scale, duration, [...landmarks, ...ends]) : [];
+  }, [axis, excerpt, faults, hasTimes, scale, duration]);
 }
 
 function usePeriods({ trace, protocol, scenario }: TimelineProps): Periods | undefined {

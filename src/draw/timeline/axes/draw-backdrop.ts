@@ -21,7 +21,7 @@ export function drawGrid({ scale, rows }: Plane, ticks: readonly Tick[], duratio
     ticks.flatMap(({ x, major }) => (major === isMajor ? [x, 0, x, scale.spacing ? 5 : rows.height] : []));
   const clients = rows.ordered.flatMap(({ client, y }) => (client ? [start, y, end, y] : []));
   return [
-    path(linePath(uprights(false)), { stroke: 'line', strokeWidth: 1, opacity: 0.55 }),
+    path(linePath(uprights(false)), { stroke: scale.spacing ? 'muted' : 'line', strokeWidth: 1, opacity: 0.55 }),
     path(linePath(uprights(true)), { stroke: 'line', strokeWidth: 1 }),
     path(linePath(clients), { stroke: 'muted', strokeWidth: 1, opacity: 0.5 }),
   ];

@@ -16,6 +16,7 @@ import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Font } from '../../text.ts';
 import { emsOf, pointOf } from '../axes/plane.ts';
 import type { Rows } from '../axes/rows.ts';
@@ -200,4 +201,13 @@ export function shownClock(
   chosen: ShownClock | 'none' | undefined,
 ): ShownClock | undefined {
   return chosen === 'none' ? undefined : chosen === 'both' ? chosen : (logicalClock ?? chosen);
+}
+
+/** A sheet of clocks that fits into its window always shows all its events, also those after the playhead. */
+export function isWholeSheet(
+  { logicalClock }: Pick<ProtocolDefinition, 'logicalClock'>,
+  { from, to }: TimeSpan,
+  duration: TrueTime,
+): boolean {
+  return logicalClock !== undefined && from <= 0 && to >= duration;
 }

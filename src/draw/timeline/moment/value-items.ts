@@ -35,7 +35,9 @@ export function itemsOf(row: RowContent, isSaid: IsSaid): readonly Item[] {
   const end = Math.max(cells.findLastIndex((one) => isSaid(one.text)) + 1 || cells.length, MAX_CELLS);
   const some = cells.slice(end - MAX_CELLS, end);
   while (some.length > 1 && sum([...label, ...some], itemWidth) > EM.widest - 3.5) some.shift();
-  const more = (index: number) => (some.at(index) === cells.at(index) ? [] : [{ text: '…', isLabel: true }]);
+  const isWhole = (index: number) => index < 0 || row.kind !== 'cells' || row.cells.length <= MAX_CELLS_SHOWN;
+  const more = (index: number) =>
+    some.at(index) === cells.at(index) && isWhole(index) ? [] : [{ text: '…', isLabel: true }];
 
   return cells.length === 0 ? [] : [...label, ...more(0), ...some, ...more(-1)];
 }
