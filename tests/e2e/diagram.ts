@@ -26,6 +26,11 @@ export async function drag(page, start, ...points) {
 
 export async function label(page, target, text) {
   await page.mouse.click(...(await centre(target)));
+  // The first press on an event only compares it with the others.
+  if (await target.evaluate((one) => one.closest('[data-part="dot"]') !== null)) {
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await page.mouse.click(...(await centre(target)));
+  }
   await expect(page.getByRole('textbox', { name: 'Label' })).toBeFocused();
   await page.keyboard.type(`${text}\n`);
 }

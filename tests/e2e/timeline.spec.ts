@@ -142,3 +142,16 @@ test('faults move no lane', async ({ page }) => {
   expect(await lanesWith(['@1s partition S1,S3/S2,S4,S5', '@2s crash S4', '@2s pause S2'])).toEqual(before);
   await expectClean(page);
 });
+
+test('Both has the past on the left and the state once, on the right', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#/raft/leader-crashes~t=3166&view=timeline');
+  await expect(page.locator('[data-state-column]')).toContainText('leader, term 2');
+  await page.getByRole('radio', { name: 'Both' }).click();
+  const [figure, timeline] = [page.getByTestId('figure'), page.getByRole('region', { name: 'Timeline' })];
+  await expect(timeline).toContainText('vote?');
+  await expect(figure).toContainText('leader');
+  await expect(figure).not.toContainText('vote?');
+  await expect(page.locator('[data-state-column]')).toHaveCount(0);
+  expect((await timeline.boundingBox()).x).toBeLessThan((await figure.boundingBox()).x);
+});

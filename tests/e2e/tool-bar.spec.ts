@@ -96,3 +96,11 @@ test('the controls of time have one place and one size in every view', async ({ 
     expect(await next.boundingBox()).toEqual(place);
   }
 });
+
+test('Space after a click on an action plays or pauses, and does not act again', async ({ page }) => {
+  await open(page, RAFT, 500);
+  await press(page, 'Crash the leader');
+  await page.keyboard.press('Space');
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
+});

@@ -19,7 +19,7 @@ interface EditorProps extends PointerOptions {
   readonly playhead: TrueTime | undefined;
   readonly open: DiagramPart | undefined;
   readonly onErase: (part: DiagramPart) => void;
-  /** These dots of a sheet are ringed after a press on `dot`, and in rows while one points at it. */
+  /** These dots of a sheet are ringed after a press on `dot`, while its menu is open, and in rows while one points at it. */
   readonly concurrentWith: (dot: number) => readonly number[];
 }
 
@@ -51,7 +51,8 @@ export function DiagramEditor(props: EditorProps) {
     if (!compares) onOpen(part, anchor);
   };
   const { preview, drawn: latest, handlers } = usePointer({ ...props, onOpen: press }, handles);
-  const asked = handles.find((one) => keyOf(one) === (pressed ?? (sheet?.choices.hasRows ? pointed : undefined)));
+  const asked =
+    open ?? handles.find((one) => keyOf(one) === (pressed ?? (sheet?.choices.hasRows ? pointed : undefined)));
   const ringed =
     sheet && asked?.of === 'dot' ? props.concurrentWith(asked.index).flatMap((dot) => dots[dot] ?? []) : [];
   const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
@@ -74,7 +75,6 @@ export function DiagramEditor(props: EditorProps) {
         )}
         <Handles
           {...{ handles, open, onOpen, onMove, keyOf }}
-          onPress={press}
           onPoint={setPointed}
           drawn={latest}
           onErase={props.onErase}

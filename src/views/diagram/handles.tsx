@@ -13,7 +13,6 @@ interface HandlesProps {
   readonly handles: readonly Handle[];
   readonly open: DiagramPart | undefined;
   readonly onOpen: (part: DiagramPart, anchor: Anchor) => void;
-  readonly onPress: HandlesProps['onOpen'];
   /** Gets the key of the part that has the pointer or the focus. */
   readonly onPoint: (key: string | undefined) => void;
   /** An arrow key with Shift. */
@@ -26,7 +25,7 @@ interface HandlesProps {
   readonly keyOf: (part: DiagramPart) => string;
 }
 
-export function Handles({ handles, open, drawn, onOpen, onPress, onPoint, onMove, onErase, keyOf }: HandlesProps) {
+export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, onErase, keyOf }: HandlesProps) {
   const [current, setCurrent] = useState(0);
   const onKey = (event: KeyboardEvent<SVGElement>, handle: Handle, place: number) => {
     const { currentTarget, shiftKey } = event;
@@ -35,11 +34,11 @@ export function Handles({ handles, open, drawn, onOpen, onPress, onPoint, onMove
       if (shiftKey) onMove(handle, { x: Math.sign(x), y: Math.sign(y) });
       else if (next instanceof SVGElement) next.focus();
     };
-    const press = () => onPress(handle, anchorOf(currentTarget));
+    const press = () => onOpen(handle, anchorOf(currentTarget));
     if (/^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey) {
       // The menu's field has the focus before the browser inserts the character.
       event.stopPropagation();
-      onOpen(handle, anchorOf(currentTarget));
+      press();
     } else if (event.key === 'Delete' || event.key === 'Backspace') {
       event.stopPropagation();
       // A lane stays, whatever is erased.
