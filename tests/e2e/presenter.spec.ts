@@ -215,7 +215,7 @@ test('Raft is improvised on the wall: it waits at each edit, and the lanes get t
   await button('Heal all').click();
   await expect(sentence).toContainText('connected again');
   await stepTo('replaces its entries');
-  await expect(page.locator('[data-spotlight]')).toContainText('log');
+  await expect(page.locator('[data-state-column]')).toContainText('log');
   await expect(page.getByRole('application')).toBeInViewport({ ratio: 0.99 });
   expect(first?.height).toBeGreaterThanOrEqual((768 * 2) / 3);
 

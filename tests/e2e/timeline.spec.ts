@@ -9,7 +9,7 @@ const arrows = async (page) => Number(await page.locator('[data-picture]').getAt
 test('the window follows, a fold opens, and a dragged fault keeps its length', { tag: '@main' }, async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~moment=5&view=timeline');
   await expect(page.locator('[data-words]')).toContainText('term 2: election');
-  await expect(page.locator('[data-spotlight]')).toContainText('3 of 5');
+  await expect(page.locator('[data-state-column]')).toContainText('3 of 5');
   const lanes = page.getByRole('application');
   const following = await lanes.getAttribute('aria-label');
   await expectClean(page);
@@ -92,7 +92,7 @@ test('an arrow offers its message and its link, and the run stays paused', async
   await more(page);
   await expect(page.getByRole('button', { name: 'More faults on this link…' })).toBeVisible();
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
-  await expect(page.locator('[data-picture]')).toHaveAttribute('data-losses', '1');
+  await expect(page.locator('[data-spotlight] > path[stroke="var(--fault)"]').first()).toBeAttached();
   expect(await time(page)).toBe(at);
 });
 
@@ -117,7 +117,7 @@ test('two pressed events get a verdict, and a near miss adds no event', async ({
 
 test('steps by event keep the window until they reach its edge', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~moment=5&view=timeline');
-  await expect(page.locator('[data-spotlight]')).toContainText('3 of 5');
+  await expect(page.locator('[data-state-column]')).toContainText('3 of 5');
   const shown = () => page.getByRole('application').getAttribute('aria-label');
   const before = await shown();
   await page.getByRole('button', { name: 'Next event' }).click({ clickCount: 2 });

@@ -2,6 +2,7 @@
 
 import { between, clamp } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
+import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isLasting } from '../../../story/faults/fault-kinds.ts';
 import { drawArrow, drawCross } from '../../scene/elements/arrow.ts';
@@ -28,21 +29,23 @@ export function aheadOf(
   end: EventId,
   now: TrueTime,
 ): (Ends & { readonly isDoomed: boolean }) | undefined {
-  const { trace, scale, rows, spans, faults } = input;
-  const [from, to] = [trace.from(send), trace.to(send)];
-  const isDoomed =
-    end >= 0 &&
-    trace.kind(end) === 'lost' &&
-    (trace.word(end) === 'crashed'
-      ? spanAt(spans.lanes[to]?.outages ?? [], now)?.kind === 'down'
-      : trace.word(end) === 'cut' &&
-        faults.some((one) => isLasting(one) && isInForce(one, now) && stops(one, trace.lanes[from], trace.lanes[to])));
+  const { trace, scale, rows } = input;
+  const isDoomed = end >= 0 && trace.kind(end) === 'lost' && isCauseThere(input, send, trace.word(end), now);
   const ends = arrowEnds(input, send, end < 0 ? send : end, isDoomed ? 'lost' : 'arrived');
   if (ends === undefined) return undefined;
   const edge = xOf(scale, now);
   const x2 = end < 0 ? Math.max(edge, ends.x1) + 2 * rows.wordSize : ends.x2;
   const farthest = Math.max(0.4 * edge + 0.6 * scale.width, Math.min(edge + ROOM.least, scale.width - ROOM.edge));
   return { ...ends, x2: Math.max(Math.min(x2, farthest), Math.min(edge, x2)), isDoomed };
+}
+
+function isCauseThere(input: Input, send: EventId, cause: string, now: TrueTime): boolean {
+  const { trace, spans, faults } = input;
+  const [from, to] = [trace.from(send), trace.to(send)];
+  if (cause === 'crashed') return spanAt(spans.lanes[to]?.outages ?? [], now)?.kind === 'down';
+  return cause === 'cut'
+    ? faults.some((one) => isLasting(one) && isInForce(one, now) && stops(one, trace.lanes[from], trace.lanes[to]))
+    : faultsOnSend(trace, input, send).some(({ kind, at }) => (kind === 'drop' || kind === 'lose') && at <= now);
 }
 
 /** The lines of the messages that are on their way, each with a corner at the playhead. */

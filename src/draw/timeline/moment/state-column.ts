@@ -43,13 +43,13 @@ interface Line {
 export function drawState(input: StateInput, gutter: number, values: readonly LaneValues[]): readonly Shape[] {
   const { rows } = input;
   if (gutter === 0) return [];
-  const isNarrow = gutter < 150;
+  const isNarrow = gutter < 120;
   const left = isNarrow ? 5 : 9;
   const frame = {
     ...input,
     left,
     width: gutter - left - (isNarrow ? 4 : 12),
-    size: isNarrow ? 11 : clamp(gutter / 17, 12, Math.max(rows.wordSize - 2, 13)),
+    size: isNarrow ? 11 : clamp(gutter / 17, 13, Math.max(rows.wordSize - 2, 13)),
   };
   const logs = values.filter(({ items }) => items[0]?.column);
   const trimmed = logTrimmer(
@@ -57,6 +57,9 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
     frame.width / frame.size,
   );
   const longest = greatest(logs, ({ items }) => items.length)?.items ?? [];
+  const font = { ...FONTS.label, size: frame.size };
+  const title = logs.length > 0 && !isNarrow ? `${strings.stateNow}: ${longest[0]?.text}` : strings.stateNow;
+  const titleY = logs.length > 0 ? rows.head - 4 - 1.5 * frame.size : rows.head / 2;
   const stacks = rows.ordered.flatMap((row) => {
     const { items = [], before = [], note = '', isHarm } = values.find(({ lane }) => lane === row.lane) ?? {};
     const [first, ...more] = itemLines(frame, trimmed(items), 2);
@@ -76,19 +79,14 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
       top + sum(kept.slice(0, kept.indexOf(one)), ({ height }) => height) + one.height / 2;
     const dots =
       isCut && first && kept.includes(first)
-        ? text('…', { x: gutter - 2, y: middleOf(first) }, { ...FONTS.label, size: 11 }, 'muted', 'end')
+        ? text('…', { x: gutter - 2, y: middleOf(first) }, font, 'muted', 'end')
         : [];
     return [...kept.flatMap((one) => one.draw(middleOf(one))), dots].flat();
   });
   return [
     rect({ x: 0, y: 0, width: gutter, height: rows.height }, 0, { fill: 'sunken', opacity: 0.45 }),
-    text(
-      logs.length > 0 && !isNarrow ? `${strings.stateNow}: ${longest[0]?.text}` : strings.stateNow,
-      { x: left + 2, y: Math.min(rows.head / 2, logs.length > 0 ? rows.head - 19 : Infinity) },
-      { ...FONTS.label, size: Math.min(frame.size, 12) },
-      'muted',
-    ),
-    ...drawRuler(frame, trimmed(longest), rows.head - 7),
+    ...(titleY < frame.size / 2 ? [] : [text(title, { x: left + 2, y: titleY }, font, 'muted')]),
+    ...drawRuler(frame, trimmed(longest), rows.head - 2 - frame.size / 2),
     ...rows.ordered.map(({ top }) =>
       rect({ x: 0, y: top, width: gutter, height: 1 }, 0, { fill: 'line', opacity: 0.7 }),
     ),
@@ -99,7 +97,7 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
 /** A pill with the lane's outage, its role, or a client's open operation. */
 function roleLine({ trace, spans, tones, calls, named, now, left, width, size }: Column, { lane, edge }: Row): Line[] {
   const pill = (wordings: readonly string[], fill: Color, ink: Color, rank = 1): Line[] => {
-    const font = { ...FONTS.strong, size: Math.max(size - 1, 11) };
+    const font = { ...FONTS.strong, size };
     const words = wordings.find((one) => textWidth(one, font) + size <= width) ?? wordings.at(-1);
     if (words === undefined) return [];
     const height = size + 4;
@@ -140,7 +138,7 @@ function noteLine({ left, width, size }: Column, note: string, color: Color): Li
 function drawRuler({ left, size }: Column, items: readonly Item[], y: number): readonly Shape[] {
   return items.flatMap(({ column }, index) => {
     const x = left + (sum(items.slice(0, index), itemWidth) + (column?.width ?? 0) / 2) * size;
-    return column?.heading ? text(column.heading, { x, y }, { ...FONTS.label, size: 11 }, 'muted', 'middle') : [];
+    return column?.heading ? text(column.heading, { x, y }, { ...FONTS.label, size }, 'muted', 'middle') : [];
   });
 }
 
@@ -177,7 +175,7 @@ function drawItems(size: number, items: readonly Item[], box: Box): readonly Sha
     const own = { x: x + 1.5, y: box.y + 1.5, width: itemWidth(item) * size - 3, height: box.height - 3 };
     x += itemWidth(item) * size;
     const ink = isLabel ? 'muted' : cell?.hue === 'fault' ? 'fault' : 'ink';
-    const font = { ...FONTS.label, size: Math.min(size - 1.5, 11) };
+    const font = { ...FONTS.label, size: Math.min(size, 13) };
     const middle = { x: centreOf(own).x - textWidth(cell?.subscript ?? '', font) / 2, y };
     const words = text(item.text, middle, { ...(isLabel ? FONTS.label : FONTS.strong), size }, ink, 'middle');
     const subscript = cell?.subscript
