@@ -1,10 +1,10 @@
 /**
- * In one column the player's aside is below the strip: scrolls the strip to the top. Does nothing in two columns.
+ * In one column the player's aside is below the strip: scrolls the tools and the strip to the top. Does nothing in two columns.
  * `scrollIntoView` would also scroll the page around a frame.
  */
 export function revealAside(): void {
   const player = document.querySelector('[data-player]');
-  const strip = player?.querySelector('[data-strip]');
+  const strip = player?.querySelector('[data-tool-bar], [data-strip]');
   if (!player || !strip || player.querySelector('[data-aside]')?.clientWidth) return;
   player.scrollTop += strip.getBoundingClientRect().top - player.getBoundingClientRect().top;
 }
