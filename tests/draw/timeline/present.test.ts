@@ -15,7 +15,7 @@ set chatter=false
 const READ = 'quorum duration=1s\nnetwork delay=20ms\n@300ms C1 read x';
 
 function headsOf({ layers }) {
-  return layers.focus.filter(({ dash, tip }) => dash && tip).map(({ tip }) => tip);
+  return layers.words.filter(({ dash, tip }) => dash && tip).map(({ tip }) => tip);
 }
 
 it('leads each travelling message to the lane of its receiver', () => {
