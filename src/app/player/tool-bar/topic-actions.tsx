@@ -25,8 +25,8 @@ export function TopicActions({ only }: { readonly only: (action: ControlAction) 
             key={place}
             type="button"
             lang={action.title === undefined ? undefined : langOf(`protocol:${run.protocol.id}`)}
-            // It leaves the focus where it is, so that Space then pauses the run and does not act again.
-            onMouseDown={(event) => event.preventDefault()}
+            // After a click it gives up the focus, so that Space pauses the run and does not act again.
+            onPointerUp={({ currentTarget }) => currentTarget.blur()}
             // A double click is one press.
             onClick={({ detail }) => (detail === 0 || detail % 2 === 1) && pressAction(action)}
           >

@@ -22,7 +22,7 @@ type Input = Plane & Pick<AnnotationInput, 'spans' | 'faults'>;
 /** The room that an arrow leaves at the right edge, and the least that it takes after the playhead, px. */
 const ROOM = { edge: 8, least: 50 } as const;
 
-/** The arrow of a message that has not ended by `now`. It shows a loss only if the cause of that loss is there already. */
+/** The arrow of a message that has not ended by `now`. It shows a loss only if its cause is there already, or a fault names the message. */
 export function aheadOf(
   input: Input,
   send: EventId,
@@ -45,7 +45,7 @@ function isCauseThere(input: Input, send: EventId, cause: string, now: TrueTime)
   if (cause === 'crashed') return spanAt(spans.lanes[to]?.outages ?? [], now)?.kind === 'down';
   return cause === 'cut'
     ? faults.some((one) => isLasting(one) && isInForce(one, now) && stops(one, trace.lanes[from], trace.lanes[to]))
-    : faultsOnSend(trace, input, send).some(({ kind, at }) => (kind === 'drop' || kind === 'lose') && at <= now);
+    : faultsOnSend(trace, input, send).some(({ kind }) => kind === 'drop' || kind === 'lose');
 }
 
 /** The lines of the messages that are on their way, each with a corner at the playhead. */

@@ -62,7 +62,8 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
   const titleY = logs.length > 0 ? rows.head - 4 - 1.5 * frame.size : rows.head / 2;
   const stacks = rows.ordered.flatMap((row) => {
     const { items = [], before = [], note = '', isHarm } = values.find(({ lane }) => lane === row.lane) ?? {};
-    const [first, ...more] = itemLines(frame, trimmed(items), 2);
+    // A row beside a log is there because the sentence asks for it, so it comes before the role.
+    const [first, ...more] = itemLines(frame, trimmed(items), items[0]?.column ? 0.5 : 2);
     const lines: Line[] = [
       ...roleLine(frame, row),
       ...(first ? [{ ...first, rank: 0 }, ...more] : []),
