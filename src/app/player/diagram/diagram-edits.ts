@@ -56,12 +56,12 @@ export function addTo({ dots }: Layout, { of, from, to }: Joining): void {
 }
 
 /** At a send, a mark without a process would be the message's. */
-export function markOn(kind: Mark['kind'], dot: Dot): Mark {
-  const { trace } = currentRun();
+export function markOn(kind: Mark['kind'], dot: Dot, run: Simulation): Mark {
+  const { trace } = run;
   const event = dot.events?.find((id) => trace.kind(id) !== 'send');
   return event === undefined
-    ? { ...markAt(kind, dot.event), on: trace.lanes[trace.lane(dot.event)] ?? '' }
-    : markAt(kind, event);
+    ? { ...markAt(kind, dot.event, run), on: trace.lanes[trace.lane(dot.event)] ?? '' }
+    : markAt(kind, event, run);
 }
 
 export function changeLine(line: StrokeLine, change: (line: StrokeLine) => StrokeLine): void {
@@ -69,8 +69,9 @@ export function changeLine(line: StrokeLine, change: (line: StrokeLine) => Strok
   if (index >= 0) session.edit(changeFault(index, change(line)), strings.change);
 }
 
-export function markAt(kind: Mark['kind'], event: EventId): Mark {
-  return { kind, at: eventQuery(currentRun(), event) };
+/** While an edit is computed, only the `run` that is still shown may have the event. */
+export function markAt(kind: Mark['kind'], event: EventId, run = currentRun()): Mark {
+  return { kind, at: eventQuery(run, event) };
 }
 
 export function setSwitches(change: Partial<Switches>): void {

@@ -117,7 +117,7 @@ function dotMenu(diagram: ShownDiagram, dot: Dot, index: number): PartMenu {
     press: () => drawOn(sheet, sentTo(sheet, dot, lane)),
   }));
   const isOnIt = (mark: PlacedMark) => isOnDot(run, mark, dot.events ?? []);
-  const labelled = labelling(dot, isOnIt, markOn('label', dot), localLine(run, event));
+  const labelled = labelling(dot, isOnIt, markOn('label', dot, run), localLine(run, event));
   return {
     ...labelled,
     styles: [...(layout ? cutChecks({ layout, choices }, index) : []), ...labelled.styles],
@@ -136,7 +136,7 @@ function arrowMenu(diagram: ShownDiagram, arrow: Arrow): PartMenu {
   const { send } = arrow;
   const erased = sheet?.strokes.filter((one) => one.send === send).map(({ fault }) => fault) ?? [];
   return {
-    ...labelling(arrow, (mark) => isOnArrow(mark, send), markAt('label', send), strokeLine(run, send)),
+    ...labelling(arrow, (mark) => isOnArrow(mark, send), markAt('label', send, run), strokeLine(run, send)),
     actions: [
       ...loss(diagram, arrow),
       ...(erased.length > 0
