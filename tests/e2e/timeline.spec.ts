@@ -123,7 +123,8 @@ test('steps by event keep the window until they reach its edge', async ({ page }
   await page.getByRole('button', { name: 'Next event' }).click({ clickCount: 2 });
   await expect(page.locator('[data-step]')).toBeAttached();
   expect(await shown()).toBe(before);
-  await page.getByRole('button', { name: 'Next event' }).click({ clickCount: 40 });
+  // As many steps as the window has events must reach its edge.
+  await page.getByRole('button', { name: 'Next event' }).click({ clickCount: Number(/(\d+) events/.exec(before)[1]) });
   await expect.poll(shown).not.toBe(before);
   await expect(page.getByRole('slider', { name: 'Playhead' })).toBeInViewport();
 });

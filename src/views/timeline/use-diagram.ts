@@ -2,7 +2,8 @@
 
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { followScan } from '../../core/model/trace/scan.ts';
-import { ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
+import { type Tick, ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
+import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
 import { shownClock } from '../../draw/timeline/causality/stamps.ts';
 import { grownSpans, type KnownSpans } from '../../draw/timeline/lanes/lane-spans.ts';
 import { callsOf, type KnownCalls } from '../../draw/timeline/lanes/operations.ts';
@@ -129,11 +130,15 @@ function useTicks(
   { scale, duration, axis, excerpt, faults }: ReturnType<typeof useGeometry>,
 ) {
   const hasTimes = logicalClock === undefined || scale.spacing === undefined;
-  return useMemo(() => {
-    const landmarks = excerpt ? [...excerpt.moments, ...faults.slice(-MAX_DATED)].map(({ at }) => at) : [];
-    const ends = axis?.folds.flatMap(({ from, to }) => [to, from]) ?? [];
-    return hasTimes ? ticksOf(scale, duration, [...landmarks, ...ends]) : [];
-  }, [axis, excerpt, faults, hasTimes, scale, duration]);
+  // They change only with the scale, so a drag moves none.
+  return useGrown(
+    (before?: { readonly scale: TimeScale; readonly duration: number; readonly ticks: readonly Tick[] }) => {
+      if (before?.scale === scale && before.duration === duration) return before;
+      const landmarks = excerpt ? [...excerpt.moments, ...faults.slice(-MAX_DATED)].map(({ at }) => at) : [];
+      const ends = axis?.folds.flatMap(({ from, to }) => [to, from]) ?? [];
+      return { scale, duration, ticks: hasTimes ? ticksOf(scale, duration, [...landmarks, ...ends]) : [] };
+    },
+  ).ticks;
 }
 
 function usePeriods({ trace, protocol, scenario }: TimelineProps): Periods | undefined {

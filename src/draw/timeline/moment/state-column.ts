@@ -49,7 +49,7 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
     ...input,
     left,
     width: gutter - left - (isNarrow ? 4 : 12),
-    size: isNarrow ? 11 : clamp(gutter / 17, 13, Math.max(rows.wordSize - 2, 13)),
+    size: isNarrow ? Math.min(rows.wordSize, 13) : clamp(gutter / 17, 13, Math.max(rows.wordSize - 2, 13)),
   };
   const logs = values.filter(({ items }) => items[0]?.column);
   const trimmed = logTrimmer(
