@@ -185,6 +185,11 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.press('[data-key^="T1-S1.2"]');
     await hand.press('[role="dialog"] button', /^More…/);
     await hand.press('[role="dialog"] summary', /^Other actions/);
+    // The panel grows, and takes its new place a frame later.
+    await hand.until('the other actions', `document.querySelector('[role="dialog"] details').open`);
+    await hand.find('[role="dialog"] button', /^Crash the sender/);
+    await engine.evaluate(`void requestAnimationFrame(() => requestAnimationFrame(() => (window.isPlaced = true)))`);
+    await hand.until('its place', 'window.isPlaced');
     await hand.press('[role="dialog"] button', /^Crash the sender/);
     await hand.find('[data-fault="0"]', /Coordinator is down/);
     await hand.until('the crash within that step', `/crash_T1_afterEvent=/.test(location.hash)`);
