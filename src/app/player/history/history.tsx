@@ -1,7 +1,15 @@
 /** What has happened up to the playhead. A selected process leaves only its own rows. */
 
 import { ArrowDown } from 'lucide-react';
-import { type KeyboardEvent, type RefObject, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  type UIEvent,
+  useDeferredValue,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/run-history.ts';
 import { timeText } from '../../../core/base/words.ts';
@@ -116,6 +124,7 @@ function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRo
   const size = useSize(box);
   const [isAway, setAway] = useState(false);
   const unfoldedAt = useRef(Number.POSITIVE_INFINITY);
+  const lastTop = useRef(0);
   // A count that grows changes no row's height.
   const extent = rows && [from, rows.length, ...rows.slice(-LAST_ROWS).map(heightKey)].join();
   const edit = useSession(({ past, opening }) => `${opening} ${past.length}`);
@@ -131,19 +140,19 @@ function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRo
       unfoldedAt.current = Number.POSITIVE_INFINITY;
       seen.scrollIntoView({ block: 'nearest' });
     } else if (!isAway) box.current.scrollTop = box.current.scrollHeight;
+    // A list that got shorter may be at its end again, or have scrolled up by itself. Neither is the reader's doing.
+    if (isAtEnd(box.current)) setAway(false);
+    lastTop.current = box.current.scrollTop;
   }, [box, extent, size, isAway, from]);
-  const lastTop = useRef(0);
   return {
     isAway,
     follow: () => {
       box.current?.focus({ preventScroll: true });
       setAway(false);
     },
-    onScroll: () => {
-      const { scrollTop = 0, scrollHeight = 0, clientHeight = 0 } = box.current ?? {};
-      const isAtEnd = scrollHeight - scrollTop - clientHeight <= AWAY;
-      if (isAtEnd || scrollTop < lastTop.current) setAway(!isAtEnd);
-      lastTop.current = scrollTop;
+    onScroll: ({ currentTarget: list }: UIEvent<HTMLElement>) => {
+      if (isAtEnd(list) || list.scrollTop < lastTop.current) setAway(!isAtEnd(list));
+      lastTop.current = list.scrollTop;
     },
     unfold: () => {
       // Its button may go away.
@@ -152,6 +161,10 @@ function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRo
       session.showEarlier();
     },
   };
+}
+
+function isAtEnd({ scrollTop, scrollHeight, clientHeight }: HTMLElement): boolean {
+  return scrollHeight - scrollTop - clientHeight <= AWAY;
 }
 
 function heightKey({ isCurrent, steps, note, fate }: ShownRow): string {
