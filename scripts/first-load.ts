@@ -33,9 +33,7 @@ const RAFT = 'src/protocols/raft/index.ts';
 /** A language's formatter needs it, and must load before `lab`, whose texts are translated as it runs. */
 const SAY = 'src/strings/say.ts';
 /** These go into `lab` too, so that no form needs the file of another for them. */
-const SHARED_BY_FORMS = ['layout/free-route.ts', 'elements/dash-key.ts', 'logs/lines.ts'].map(
-  (file) => `src/draw/scene/${file}`,
-);
+const SHARED_BY_FORMS = ['layout/free-route.ts', 'logs/lines.ts'].map((file) => `src/draw/scene/${file}`);
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.

@@ -6,9 +6,8 @@ import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
 import type { EventId } from '../core/model/trace/trace-event.ts';
 import { advance, furthestOf, passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import { sourceOf } from '../core/sim/staging/written.ts';
-import { wordsOfArrow } from '../draw/scene/elements/focus.ts';
 import { contentOf } from '../draw/scene/input/content.ts';
-import { type FocusArrow, focusArrows } from '../draw/scene/input/focus-arrows.ts';
+import { type FocusArrow, focusArrows, wordsOfArrow } from '../draw/scene/input/focus-arrows.ts';
 import { wordsOfMessage } from '../draw/scene/input/messages.ts';
 import { needsFor } from '../draw/scene/needs/needs-for.ts';
 import {

@@ -28,7 +28,9 @@ it.each([
     const sides = [[first], [second], []];
     for (const id of lanes) if (id !== first && id !== second) sides[pick([0, 0, 1, 1, 2])].push(id);
     const start = pick(momentTimes(whole).slice(0, 3));
-    const line = `@${start / 1000}ms partition ${sides[0]}/${sides[1]}`;
+    // Every other time, those who are left out are a third side.
+    const third = count % 2 === 1 && sides[2].length > 0 ? `/${sides[2]}` : '';
+    const line = `@${start / 1000}ms partition ${sides[0]}/${sides[1]}${third}`;
     const run = runText(`${printText(whole.scenario, whole.protocol)}\n${line}`);
     const { inputAt, drawer } = sceneOf(run, figure);
     const size = pick([SIZES.laptop, SIZES.phone]);

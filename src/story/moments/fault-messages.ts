@@ -11,6 +11,7 @@ import type { Moment } from './moment-type.ts';
 
 /** Its trace ends with the moment. */
 type Past = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
+type Told = Partial<Pick<Moment, 'event' | 'faults'>>;
 
 /** The messages that the sentence tells as dropped, delayed or duplicated. */
 export function toldHits(past: Past, moment: Moment): readonly EventId[] {
@@ -20,14 +21,14 @@ export function toldHits(past: Past, moment: Moment): readonly EventId[] {
 }
 
 /** A prepared fault on a message only stages its run, so it is shown only where the sentence is its own. */
-export function isShown(past: Past, { event, faults = [] }: Moment, index: number): boolean {
+export function isShown(past: Past, { event, faults = [] }: Told, index: number): boolean {
   const isOwnSentence =
     faults.includes(index) && event !== undefined && ['fault', 'lost'].includes(past.trace.kind(event));
   return isOwnSentence || originOf(past).ownFaults.includes(index);
 }
 
 /** What was done to a message, by its send: "+600 ms" or "twice". */
-export function marksOfHits(past: Past, moment: Moment): ReadonlyMap<EventId, string> {
+export function marksOfHits(past: Past, moment: Told): ReadonlyMap<EventId, string> {
   const marks = new Map<EventId, string>();
   for (const [index, fault] of past.scenario.faults.entries()) {
     const mark = markOf(fault);

@@ -2,17 +2,17 @@
 
 import { type Box, boxAt, padded } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
+import { drawLine } from '../../draw/scene/elements/arrow-line.ts';
 import type { DrawnCard } from '../../draw/scene/elements/card.ts';
 import type { DrawnFocus } from '../../draw/scene/elements/focus.ts';
 import type { DrawnLink } from '../../draw/scene/elements/links.ts';
 import { type DrawnTimer, timerPaint, timerPath } from '../../draw/scene/elements/timer.ts';
 import { arrowAt, DOT, type DrawnFlight, positionOf } from '../../draw/scene/elements/travelling.ts';
 import type { Content } from '../../draw/scene/input/content.ts';
-import { progressAt } from '../../draw/scene/input/flights.ts';
+import { inSteps, progressAt } from '../../draw/scene/input/flights.ts';
 import { namesRow } from '../../draw/scene/input/names-row.ts';
 import { cardName, linkName, messageName } from '../../draw/scene/spoken.ts';
 import { PAGE_THEME, pathThrough } from '../../draw/shapes.ts';
-import { pointOn, trackThrough } from '../../draw/track.ts';
 import { drawn } from '../shapes.tsx';
 import { type Playhead, useMotion, useStepwiseMotion } from '../ui/motion.ts';
 import { Item } from './item.tsx';
@@ -134,8 +134,8 @@ export function Flight({ element, layer }: ElementProps<DrawnFlight>) {
   const { message, pill = DOT } = element;
   const item = itemOf(keyOf(messageTarget(message)), layer);
   const ref = useMotion<SVGGElement>(layer.playhead, (group, at) => {
-    // A non-routine message stays visible after it arrives, until the next render labels its arrow.
-    if (!showWhile(group, at >= message.sentAt && (!message.isRoutine || at <= message.arrivesAt))) return;
+    const end = message.waitsAt ? Infinity : (message.blockedAt ?? message.arrivesAt);
+    if (!showWhile(group, at >= message.sentAt && at <= end)) return;
     const { x, y } = positionOf(element, at, layer.reducedMotion);
     group.setAttribute('transform', `translate(${x} ${y})`);
   });
@@ -158,26 +158,29 @@ export function Flight({ element, layer }: ElementProps<DrawnFlight>) {
   );
 }
 
-/** A dot that moves along the arrow of a focus message. */
-export function FocusProgress({ element: { message, points, color = 'accent' }, layer }: ElementProps<DrawnFocus>) {
+/** The arrow of a message on its way, which grows between two renders. */
+export function MovingArrow({ element, layer }: ElementProps<DrawnFocus>) {
+  const { message, arrow, unit } = element;
   const ref = useMotion<SVGGElement>(layer.playhead, (group, at) => {
-    const share = message === undefined ? 0 : progressAt(message, at);
-    const { x, y } = pointOn(trackThrough(points), share);
-    if (showWhile(group, share > 0 && share < 1)) group.setAttribute('transform', `translate(${x} ${y})`);
+    if (message === undefined || !showWhile(group, at >= message.sentAt)) return;
+    const progress = inSteps(progressAt(message, at), layer.reducedMotion);
+    const shapes = at === layer.at ? arrow : drawLine({ ...element, progress }, unit);
+    for (const [index, shape] of shapes.entries())
+      if (shape.kind === 'path') group.children[index]?.setAttribute('d', shape.path);
   });
-  return (
-    <g ref={ref}>
-      <circle r={5} fill={PAGE_THEME.color(color)} />
-    </g>
-  );
+  return <g ref={ref}>{drawn(arrow)}</g>;
 }
 
-export function FocusLabel({ element: { message, box, shapes }, layer }: ElementProps<DrawnFocus>) {
+export function FocusLabel({ element: { message, box, shapes, isUpcoming }, layer }: ElementProps<DrawnFocus>) {
+  const ref = useMotion<SVGGElement>(layer.playhead, (group, at) =>
+    showWhile(group, !isUpcoming || at >= (message?.sentAt ?? 0)),
+  );
   if (message === undefined) return drawn(shapes);
   const item = itemOf(keyOf(messageTarget(message)), layer);
   return (
     <Item
       {...item}
+      ref={ref}
       name={messageName(message, layer.content.named)}
       picture={
         <>

@@ -21,7 +21,7 @@ import { lazy } from '../ui/lazy.tsx';
 import type { Playhead } from '../ui/motion.ts';
 import { useSize } from '../ui/use-size.ts';
 import { cutAcross } from './cut-across.ts';
-import { Card, Flight, FlightArrow, FocusLabel, FocusProgress, type Layer, Link } from './elements.tsx';
+import { Card, Flight, FlightArrow, FocusLabel, type Layer, Link, MovingArrow } from './elements.tsx';
 import styles from './scene.module.css';
 import { linkTarget, messageTarget, surfaceOf } from './surface.ts';
 import { useEditing } from './use-editing.ts';
@@ -102,7 +102,7 @@ export function SceneView(props: SceneViewProps) {
   const editing = useEditing(props.isEditing === true);
   const input = useMemo(() => {
     const told = sceneInputOf(simulation, world, figure, props.moment);
-    const plain = editing?.withMessagesUnderWay(editing.withDroppedMessage(told, props.pressedFault)) ?? told;
+    const plain = editing?.withDroppedMessage(told, props.pressedFault) ?? told;
     return amend?.(plain) ?? plain;
   }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault]);
   const needs = useSpaceNeeds(input, props);
@@ -213,7 +213,6 @@ interface ElementsProps {
 /** From back to front. */
 function Elements({ input, picture, layer, crossed }: ElementsProps) {
   const { frame, scale, cards, links, flights, focus } = picture;
-  const moving = layer.playhead && !layer.reducedMotion ? focus.filter(({ fate }) => fate === 'under way') : [];
   const keyed = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
   return (
     <g transform={`scale(${scale}) translate(${-frame.x} ${-frame.y})`} strokeLinecap="round" strokeLinejoin="round">
@@ -222,13 +221,16 @@ function Elements({ input, picture, layer, crossed }: ElementsProps) {
         const key = present(keyOf(linkTarget(element)), 'link key');
         return <Link key={key} element={element} layer={layer} wouldBeCut={crossed?.has(key) === true} />;
       })}
-      <g>{drawn([...picture.pointers, ...focus.flatMap(({ arrow }) => arrow)])}</g>
+      <g>
+        {drawn([...picture.pointers, ...focus.flatMap(({ arrow, progress }) => (progress === undefined ? arrow : []))])}
+      </g>
       {flights.map(
         (element) => element.arrow.length > 0 && <FlightArrow key={keyed(element)} element={element} layer={layer} />,
       )}
-      {moving.map((element) => (
-        <FocusProgress key={keyed(element)} element={element} layer={layer} />
-      ))}
+      {focus.map(
+        (element) =>
+          element.progress !== undefined && <MovingArrow key={keyed(element)} element={element} layer={layer} />,
+      )}
       {cards.map((element) => (
         <Card key={element.content.id} element={element} layer={layer} />
       ))}

@@ -89,7 +89,7 @@ function pick(point: Point, picture: Picture, times: readonly TrueTime[], reduce
     ...moving.flatMap(({ message, place, pill }) => (pill === undefined ? [] : [{ message, box: boxAt(place, pill) }])),
     // A chart draws its labels itself.
     ...focus.flatMap(({ message, box, shapes }) =>
-      message && (timeAxes || shapes.length > 0) ? [{ message, box }] : [],
+      message && message.sentAt <= Math.max(...times) && (timeAxes || shapes.length > 0) ? [{ message, box }] : [],
     ),
   ];
   // The margin of a label does not cover the arrow next to it.

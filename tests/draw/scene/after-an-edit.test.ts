@@ -134,7 +134,8 @@ describe('a partition', () => {
     ['B2/B1,B3', 'wall'],
     ['B1/B2,B3', 'wall'],
     ['B1,K1/B2,B3,C1', undefined],
-    ['B2,K1/B1,C1/B3', 'sides'],
+    ['B2,K1/B1,C1/B3', 'wall'],
+    ['B2,C1/B1,K1/B3', undefined],
   ])('%s has one notation among logs', (sides, notation) => {
     const run = withLines('kafka/acks-0', `@50ms partition ${sides}`);
     const picture = pictureAt(run, 50);
@@ -142,10 +143,12 @@ describe('a partition', () => {
     expect(editedPictureDefects(picture, picture.input.moment)).toEqual([]);
   });
 
-  it('makes an arrow of a chain dotted', () => {
-    const dashes = (line: string) =>
-      pictureAt(runText(`chain duration=1s\n${line}`), 100).pointers.filter(({ dash }) => dash);
-    expect([dashes('').length, dashes('@100ms partition S1/S2,S3').length]).toEqual([0, 1]);
+  it('makes an arrow of a chain faint, and not dashed like a message', () => {
+    const shafts = (line: string) =>
+      pictureAt(runText(`chain duration=1s\n${line}`), 100).pointers.filter(({ isHead }) => !isHead);
+    const faint = (line: string) => shafts(line).filter(({ opacity }) => opacity < 0.5);
+    expect([faint('').length, faint('@100ms partition S1/S2,S3').length]).toEqual([0, 1]);
+    expect(shafts('@100ms partition S1/S2,S3').filter(({ dash }) => dash)).toEqual([]);
   });
 });
 

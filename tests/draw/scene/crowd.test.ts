@@ -149,9 +149,12 @@ describe('a press on a crowd', () => {
   });
 
   it('finds a message where it was a moment ago', () => {
-    const { flights, press } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 30, { upcoming: [] });
-    const seen = positionOf(flights[0], 12_000);
-    expect(press(seen)?.kind).not.toBe('message');
-    expect(press(seen, [12_000])?.kind).toBe('message');
+    const { flights, press } = draw('raft seed=42 duration=1s\nnetwork delay=40ms', 900, { upcoming: [] });
+    const { sentAt, arrivesAt } = flights[0].message;
+    const earlier = sentAt + (900_000 - sentAt) / 10;
+    const seen = positionOf(flights[0], earlier);
+    expect(arrivesAt).toBeGreaterThan(900_000);
+    expect(press(seen)).not.toMatchObject({ message: flights[0].message.address });
+    expect(press(seen, [earlier])).toMatchObject({ message: flights[0].message.address });
   });
 });

@@ -9,17 +9,20 @@ import { SIZES, sceneOf } from '../../support/scenes.ts';
 /** S2 asks for votes behind a partition, and later C1 gets no result. S4 leads the other side. */
 const RAFT = 'raft/minority-cannot-commit';
 
-it.each(['scene', 'logs'])('in Raft’s %s a named client is louder than a leader that stands by', (figure) => {
-  const { inputAt, drawer } = sceneOf(galleryRun(RAFT), figure);
-  const input = inputAt(3_750_000);
-  const shapesOf = (id) => drawer(SIZES.laptop)(input).cards.find(({ content }) => content.id === id).shapes;
-  const isLoud = ({ kind, stroke, fill, opacity = 1 }) =>
-    kind !== 'text' && opacity === 1 && (stroke ?? fill) !== 'surface';
-  expect(shapesOf('C1').some(isLoud)).toBe(true);
-  expect(shapesOf('S4').some(isLoud)).toBe(false);
-  for (const other of [{ hidesNotes: true }, { upcoming: [] }])
-    expect(input.content.cards.map((card) => emphasisOf(card, { ...input, ...other }))).not.toContain('quiet');
-});
+it.each(['scene', 'logs'])(
+  'in Raft’s %s a named client stands out, and a leader that stands by is not dimmed',
+  (figure) => {
+    const input = sceneOf(galleryRun(RAFT), figure).inputAt(3_750_000);
+    const emphasis = (id) =>
+      emphasisOf(
+        input.content.cards.find((card) => card.id === id),
+        input,
+      );
+    expect([emphasis('C1'), emphasis('S4')]).toEqual(['strong', 'plain']);
+    for (const other of [{ hidesNotes: true }, { upcoming: [] }])
+      expect(input.content.cards.map((card) => emphasisOf(card, { ...input, ...other }))).not.toContain('quiet');
+  },
+);
 
 it.each([0, 1])('a bystander’s text keeps a contrast of 4.5 in theme %i', (theme) => {
   const channels = (color) => PALETTE[color][theme].match(/\w\w/g).map((hex) => Number.parseInt(hex, 16) / 255);

@@ -6,10 +6,8 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { advance, begin, passingWorld, runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { hueOf } from '../../../src/draw/colors.ts';
 import { PALETTE } from '../../../src/draw/palette.ts';
-import { drawScene } from '../../../src/draw/scene/elements/cards.ts';
-import { arrowAt, positionOf } from '../../../src/draw/scene/elements/travelling.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
-import { withLinks } from '../../../src/draw/scene/overlays/with-links.ts';
 import type { Shape } from '../../../src/draw/shapes.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
@@ -23,7 +21,7 @@ const words = (shapes: readonly Shape[] = []) =>
 function input(run: string | Simulation, ms: number) {
   const simulation = typeof run === 'string' ? galleryRun(run) : run;
   const moment = sceneAt(simulation, passingWorld(simulation, ms * 1000));
-  const picture = withLinks(drawScene(moment, arrange(atOnce(measureScene(simulation)), SIZES.laptop)), moment);
+  const picture = arrangeScene(atOnce(measureScene(simulation)), SIZES.laptop)(moment);
   const card = (id: string) => picture.cards.find(({ content }) => content.id === id);
   return { ...picture, card, says: (id: string) => words(card(id)?.shapes) };
 }
@@ -37,6 +35,8 @@ describe('the renderer', () => {
       ['3 write, token 34', 'role-leading', 'surface'],
       ['4 write, token 33', 'accent', 'accent'],
       ['5 write refused', 'fault', 'surface'],
+      // It travels too, but is no step of the sentence.
+      ['lease denied', 'muted', 'surface'],
     ]);
     expect(flights).toEqual([]);
   });
@@ -44,18 +44,20 @@ describe('the renderer', () => {
   it('draws a silence, and ends a message at a crashed process without calling it lost', () => {
     expect(input('lease/holder-dies', 2912).focus).toMatchObject([{ fate: 'silent', words: 'no renewal' }]);
     const { focus } = input(runText('quorum duration=1s\nnetwork delay=30ms\n@0s crash S3\n@10ms C1 read x'), 50);
-    expect(focus.map(({ fate }) => fate).sort()).toEqual(['arrived', 'arrived', 'crashed']);
+    expect(focus.flatMap(({ fate, isUntold }) => (isUntold ? [] : fate)).sort()).toEqual([
+      'arrived',
+      'arrived',
+      'crashed',
+    ]);
   });
 
   it('lets an arrow grow with its message', () => {
-    const [flight] = input('dns/walk', 232).flights;
-    if (flight === undefined) throw new Error('No message is under way.');
-    const tipAt = (at: number) => {
-      const head = arrowAt(flight, at).at(-1);
-      return head?.kind === 'path' ? Number.parseFloat(head.path.slice(1)) : Number.NaN;
-    };
-    expect(tipAt(flight.message.sentAt)).toBeGreaterThan(tipAt(flight.message.arrivesAt) + 20);
-    expect(tipAt(flight.message.sentAt)).toBeLessThan(positionOf(flight, flight.message.sentAt).x);
+    const [early, late] = [232, 234].map((ms) => input('dns/walk', ms).focus.find(({ fate }) => fate === 'under way'));
+    const tipOf = ({ arrow }) => Number.parseFloat(arrow.at(-1).path.slice(1));
+    expect(late.message.send).toBe(early.message.send);
+    // It travels to the left, and has not arrived.
+    expect(tipOf(late)).toBeLessThan(tipOf(early) - 5);
+    expect(tipOf(late)).toBeGreaterThan(late.points.at(-1).x + 5);
   });
 
   it('gives a broadcast one label, and a single step no number', () => {

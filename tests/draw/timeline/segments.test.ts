@@ -119,7 +119,7 @@ describe('segments folded away', () => {
     let stood = 0;
     for (let at = 5_000; at < 2_000_000; at += 7_300) {
       const world = worldAt(simulation, at);
-      const shown = foldedFlights(world).map(({ flight }) => flight);
+      const shown = foldedFlights(world.drawnFlights, world.undelivered).map(({ flight }) => flight);
       expect(new Set(shown.map(({ message }) => message)).size).toBe(shown.length);
       stood += world.undelivered.length;
       const open = ids(trace).filter((id) => trace.kind(id) === 'send' && trace.at(id) <= at);
@@ -148,7 +148,9 @@ describe('segments folded away', () => {
     const sends = ids(trace).filter((id) => trace.kind(id) === 'send' && id < world.events);
     expect(sends.length).toBeGreaterThan(2000);
     expect(world.undelivered.length).toBeLessThan(100);
-    expect(foldedFlights(world).reduce((sum, { behind }) => sum + 1 + behind, 0)).toBe(sends.length);
+    expect(foldedFlights(world.drawnFlights, world.undelivered).reduce((sum, { behind }) => sum + 1 + behind, 0)).toBe(
+      sends.length,
+    );
   });
 });
 

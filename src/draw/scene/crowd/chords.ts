@@ -1,7 +1,7 @@
 /** The lines between the discs of a ring. */
 import { between, centreOf, distance, type Point, padded } from '../../../core/base/geometry.ts';
 import { passesThrough } from '../../track.ts';
-import type { RoutedArrow } from '../elements/focus.ts';
+import type { RoutedArrow } from '../elements/arrow-line.ts';
 import type { Ends } from '../elements/lanes.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
 import { discBox, type Ring, type Seat } from './seats.ts';

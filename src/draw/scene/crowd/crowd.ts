@@ -155,6 +155,7 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
     focus,
     flights: drawFlights(
       input,
+      focus,
       (ends) => (isDrawn(ends) ? chord(layout, ends, hasEdges ? BESIDE_EDGE : Number(world.isHeld)) : undefined),
       occupied,
     ),

@@ -14,7 +14,6 @@ import { fromCardToCard } from './arrow.ts';
 import { type DrawnCard, drawCard } from './card.ts';
 import { cellRangeOf } from './cell-layout.ts';
 import { closeUp } from './close-up.ts';
-import { drawDashKey, keySize } from './dash-key.ts';
 import { emphasisOf } from './emphasis.ts';
 import { drawFocus } from './focus.ts';
 import { drawGroups } from './groups.ts';
@@ -83,11 +82,11 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
     return route && fromCardToCard(trackOf(route, from, 1), from, to, board);
   };
   const tags = walls.drawLabels();
-  const flights = drawFlights(input, wayOf, occupied);
+  const flights = drawFlights(input, focus, wayOf, occupied);
   return {
     frame,
     scale,
-    ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(input, focus, occupied, keySize(scale))],
+    ground: [...groups.ground, ...ring.ground, ...walls.ground],
     showsState: true,
     sides: walls.sides,
     between: walls.between,

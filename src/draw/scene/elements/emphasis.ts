@@ -1,6 +1,5 @@
-/** Makes the processes that a moment's sentence names the loudest, and lets bystanders recede. */
+/** Makes the processes that a moment's sentence names the loudest, and lets idle ones recede. */
 
-import { visibilityIn } from '../../../story/marks/visibility.ts';
 import type { Color, Hue } from '../../colors.ts';
 import type { Paint, Shape } from '../../shapes.ts';
 import type { CardContent } from '../input/content.ts';
@@ -12,10 +11,7 @@ export type Emphasis = 'strong' | 'plain' | 'quiet';
 /** Of a longer list of names, only the acting process stands out. */
 const MAX_STRONG = 3;
 
-/** Such as `x=3` or `$10`. A bare number could mean anything. */
-const VALUE = /[=$]/;
-
-/** A bystander's opacities: of lines and solid fills, and of tints. */
+/** An idle process's opacities: of lines and solid fills, and of tints. */
 export const QUIET = { solid: 0.35, tint: 0.55 };
 
 export function emphasisOf(card: CardContent, input: SceneInput, presence: Presence = 'full'): Emphasis {
@@ -26,29 +22,7 @@ export function emphasisOf(card: CardContent, input: SceneInput, presence: Prese
   if (!isSlide(input) || hidesNotes) return isActing ? 'strong' : 'plain';
   const named = namedIn(input);
   if (named.length === 0) return isActing ? 'strong' : 'plain';
-  if (named.includes(card.id)) return isActing || named.length <= MAX_STRONG ? 'strong' : 'plain';
-  return isActing || isEvidence(card, input) ? 'plain' : 'quiet';
-}
-
-/** The sentence rests on it without naming it: by a message, a group or a value, or the scene points to it. */
-function isEvidence(
-  { id, hue, fault, rows }: CardContent,
-  { moment, about, focus, content, only }: SceneInput,
-): boolean {
-  const ends = focus.flatMap(({ from, to, weight, message }) =>
-    weight === 'sibling' ? [] : message?.blockedAt === undefined ? [from, to] : [from],
-  );
-  if ([...ends, ...(only ?? []), ...visibilityIn(moment).shown].includes(id)) return true;
-  if (fault !== undefined) return false;
-  const values = rows.flatMap((row) =>
-    row.kind === 'cells' ? row.cells.map(({ text }) => text) : row.kind === 'value' ? [row.text] : [],
-  );
-  return (
-    values.some((value) => VALUE.test(value) && about.values.includes(value)) ||
-    hue === 'fault' ||
-    hue === 'accent' ||
-    content.groups.some(({ of }) => of.includes(id))
-  );
+  return named.includes(card.id) && (isActing || named.length <= MAX_STRONG) ? 'strong' : 'plain';
 }
 
 export function isGrey(hue: Hue): boolean {
@@ -60,7 +34,7 @@ export function outlineOf(hue: Hue, emphasis: Emphasis): Paint {
   return { stroke: hue, strokeWidth: 1.1, opacity: 0.7 };
 }
 
-/** A bystander keeps its colours, which carry meaning, and its text stays opaque, for contrast. */
+/** An idle process keeps its colours, which carry meaning, and its text stays opaque, for contrast. */
 export function withEmphasis(shapes: readonly Shape[], emphasis: Emphasis): readonly Shape[] {
   return emphasis === 'quiet' ? shapes.map(quiet) : shapes;
 }

@@ -11,7 +11,7 @@ import type { CardContent, Content } from '../input/content.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { pointOnCircle, turnsOf } from '../layout/circle.ts';
 import { type Board, drawArrow, fromCardToCard } from './arrow.ts';
-import { isClear, isFree, type Occupied } from './labels.ts';
+import { claimPlace, isClear, type Occupied } from './labels.ts';
 
 type Ring = NonNullable<Board['circle']>;
 
@@ -63,14 +63,12 @@ export function drawRule({ layout, named }: Content, { circle: ring }: Board, oc
   if (ring === undefined || !isCircle(layout) || !layout.rule) return [];
   const lines = wrapped(withNames(named, layout.rule), FONTS.label, RULE.width);
   const size = { width: RULE.width, height: 2 * RULE.radius + lines.length * RULE.line };
-  const box = [
+  const places = [
     ring,
     ...[0.25, 0, 0.5, 0.75].map((turns) => pointOnCircle({ ...ring, radius: ring.radius - 0.68 * RULE.width }, turns)),
-  ]
-    .map((centre) => boxAt(centre, size))
-    .find((one) => isFree(one, occupied));
+  ].map((centre) => boxAt(centre, size));
+  const box = claimPlace(places, occupied);
   if (box === undefined) return [];
-  occupied.labels.push(box);
   const { x } = centreOf(box);
   const small = { x, y: box.y + RULE.radius, radius: RULE.radius };
   const turn = Array.from({ length: 21 }, (_, index) => pointOnCircle(small, index * 0.035 - 0.3));

@@ -1,5 +1,6 @@
 /** Collision tests and candidate positions for labels. A label never moves once it is placed. */
 
+import { range } from 'd3';
 import {
   type Box,
   boxAt,
@@ -60,6 +61,27 @@ export function isFree(box: Box, occupied: Occupied, margin?: number): boolean {
   );
 }
 
+interface Claim {
+  /** The least distance from a card. */
+  readonly margin?: number;
+  /** If no place is free, the label may lie on a line. */
+  readonly mayCoverLines?: boolean;
+}
+
+/** Takes the first free one of a label's places, which are in the order of preference. */
+export function claimPlace<Place extends Box | { readonly box: Box }>(
+  places: readonly Place[],
+  occupied: Occupied,
+  { margin, mayCoverLines }: Claim = {},
+): Place | undefined {
+  const boxOf = (place: Box | { readonly box: Box }) => ('box' in place ? place.box : place);
+  const found =
+    places.find((place) => isFree(boxOf(place), occupied, margin)) ??
+    (mayCoverLines ? places.find((place) => isClear(boxOf(place), occupied, margin)) : undefined);
+  if (found !== undefined) occupied.labels.push(boxOf(found));
+  return found;
+}
+
 const FROM_THE_MIDDLE = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 
 export function placesOn(track: Track, size: Size): readonly Box[] {
@@ -87,4 +109,15 @@ export function placesAround(box: Box, size: Size): readonly Box[] {
     ]),
   );
   return centres.map((centre) => boxAt(centre, size));
+}
+
+/** From the side of the frame. */
+const EDGE = 8;
+
+/** Row by row, from the top left, where the sentence begins. */
+export function placesAcross({ x, y, width, height }: Box, size: Size): readonly Box[] {
+  const last = x + width - size.width - EDGE;
+  return range(y + 2, y + height, size.height / 2).flatMap((top) =>
+    [...range(x + EDGE, last, size.width / 2), last].map((left) => ({ ...size, x: left, y: top })),
+  );
 }

@@ -7,7 +7,7 @@ import type { FocusArrow } from '../input/focus-arrows.ts';
 import type { Arrangement, Route } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import { type Board, fromCardToCard } from './arrow.ts';
-import type { RoutedArrow } from './focus.ts';
+import type { RoutedArrow } from './arrow-line.ts';
 
 export type Ends = Pick<FocusArrow, 'from' | 'to'>;
 
@@ -32,7 +32,7 @@ export function alongRoutes(arrows: readonly FocusArrow[], board: Board): readon
     if (own) return [{ ...arrow, points: own }];
     const isApart = onLink.length <= (route.lanes === 2 ? 4 : 2);
     const laneOf = (one: FocusArrow) =>
-      `${key} ${isApart ? onLink.indexOf(one) : `${one.from} ${one.fate === 'lost' || one.fate === 'silent'}`}`;
+      `${key} ${isApart ? onLink.indexOf(one) : `${one.from} ${one.fate === 'lost' || one.fate === 'silent'} ${one.progress === undefined}`}`;
     const lanes = [...new Set(onLink.map(laneOf))];
     const offset = offsetOf(lanes.indexOf(laneOf(arrow)), lanes.length, route);
     const points =

@@ -21,9 +21,10 @@ import { areSeparated, isInForce, partitionedLinks, separates, walledAt } from '
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Route } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
-import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
+import { type Board, fromCardToCard } from './arrow.ts';
+import { drawFaultLabel, faultLabelSize } from './fault-label.ts';
 import type { DrawnFocus } from './focus.ts';
-import { isFree, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
+import { claimPlace, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
 
 export interface DrawnLink {
   /** The endpoint that comes first in the scenario. */
@@ -44,15 +45,15 @@ export interface DrawnLink {
 
 export type Link = Omit<DrawnLink, 'isSeen'>;
 
-/** The cross before the arrowhead of a one-way cut. */
-const CROSS = { arm: 6, width: 14, height: 14, share: 0.7 };
+/** The bar across a link that is cut one way, with a chevron before it for the direction. */
+const CROSS = { arm: 8, width: 16, height: 16, share: 0.7 };
 /** With more faulty links, one-way cuts share one label. */
 const MAX_LABELS = 2;
 /** The farthest that a label stands from its cross. */
 const NEAR_CROSS = 24;
 export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
-const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
-export const FAULTY_LINK = { ...DOTTED, stroke: 'fault' } as const;
+const FAULTY_LINK = { stroke: 'fault', strokeWidth: 5, opacity: 0.25 } as const;
+const BAR = { stroke: 'fault', strokeWidth: 3.5 } as const;
 
 interface LinkOptions {
   readonly board: Board;
@@ -84,7 +85,7 @@ export function drawLinks({ run, world, focus }: SceneInput, options: LinkOption
       const isRinged = isolations.some((one) => separates(one, from, to));
       const isSpare = focus.length > 0 || plainLink(route, track, board).length === 0;
       const isWalled = separates(wall, from, to) || (isRinged && isSpare);
-      return { ...link, fault: strings.cut, shapes: isWalled ? [] : [line(track.points, FAULTY_LINK)] };
+      return { ...link, fault: strings.cut, shapes: isWalled ? [] : drawFaultyLine(track, strings.cut) };
     }
     const states = changed.get(pairKey(from, to));
     if (states === undefined) return { ...link, shapes: plainLink(route, track, board) };
@@ -128,7 +129,10 @@ function drawFaultyLink(link: Link, options: FaultOptions): Link {
   return {
     ...link,
     shapes,
-    label: drawFaultLabel(words, hasLabel ? labelPlaces(pillSize(words), target) : [], occupied),
+    label: drawFaultLabel(
+      words,
+      claimPlace(hasLabel ? labelPlaces(faultLabelSize(words), target) : [], occupied, { mayCoverLines: true }),
+    ),
   };
 }
 
@@ -139,10 +143,10 @@ interface LabelTarget {
   readonly others: readonly DrawnFocus[];
 }
 
-/** A dotted line. A one-way cut is an arrow with a cross instead, unless a lost message shows its direction. */
+/** A one-way cut shows its direction, unless a lost message does. */
 function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): LabelTarget & Pick<Link, 'shapes'> {
   const { from, to, track, fault } = link;
-  const shapes = [line(track.points, FAULTY_LINK)];
+  const shapes = drawFaultyLine(track, fault);
   const onLink = focus.filter((one) => pairKey(one.from, one.to) === pairKey(from, to));
   const lost = fault === strings.cut && onLink.find(({ fate }) => fate === 'lost');
   if (lost) {
@@ -150,23 +154,36 @@ function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): Label
     return { shapes, way: trackThrough(lost.points), cross: lost.cross && centreOf(lost.cross), others };
   }
   if (oneWay === undefined) return { shapes, way: track, others: focus.filter((one) => !onLink.includes(one)) };
-  const way = besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied, focus);
+  const way = directed(link, oneWay);
   const cross = pointOn(way, CROSS.share);
   occupied.labels.push(boxAt(cross, CROSS));
   return {
-    shapes: [...drawArrow(way.points, 'fault', DOTTED), drawCross(cross, CROSS.arm)],
+    shapes: drawFaultyLine(way, strings.cutOneWay),
     way,
     cross,
-    others: focus,
+    others: focus.filter((one) => !onLink.includes(one)),
   };
 }
 
-/** Takes the first free place, or draws nothing. */
-export function drawFaultLabel(words: string, places: readonly Box[], occupied: Occupied): readonly Shape[] {
-  const place = places.find((box) => isFree(box, occupied));
-  if (place === undefined) return [];
-  occupied.labels.push(place);
-  return drawPill(words, centreOf(place), 'fault', true);
+/** The link's track in the direction that is cut. */
+export function directed({ from, track }: Link, oneWay: LinkState): Track {
+  return oneWay.from === from ? track : trackThrough(track.points.toReversed());
+}
+
+/** A tinted band, since dashes and thin lines are messages. A cut has a bar across, and one way a chevron before that. */
+export function drawFaultyLine(way: Track, fault: string): readonly Shape[] {
+  const isOneWay = fault === strings.cutOneWay;
+  const share = isOneWay ? CROSS.share : 0.5;
+  const at = (back: number, side: number) => {
+    const { x, y } = pointOn(way, share - back / way.length);
+    const aside = asideOf(pointOn(way, share - 0.02), pointOn(way, share), side);
+    return { x: x + aside.x, y: y + aside.y };
+  };
+  return [
+    line(way.points, FAULTY_LINK),
+    ...(isOneWay || fault === strings.cut ? [line([at(0, -CROSS.arm), at(0, CROSS.arm)], BAR)] : []),
+    ...(isOneWay ? [line([at(11, -5), at(5, 0), at(11, 5)], { ...BAR, strokeWidth: 2 })] : []),
+  ];
 }
 
 /** The places that are nearer to `way` than to other arrows, and next to its cross if it has one. */
@@ -178,24 +195,6 @@ function labelPlaces(size: Size, { way, cross, others }: LabelTarget): readonly 
   return [...atCross, ...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
     .filter((box) => gapOf(box) < NEAR_CROSS && isOwn(centreOf(box)))
     .sort((a, b) => gapOf(a) - gapOf(b));
-}
-
-/**
- * Shifts a link sideways until its cross is clear of the arrows, which may pass in the other direction. It must not
- * come so near to an arrow's label that the label seems to be its own.
- */
-function besideArrows(points: readonly Point[], occupied: Occupied, focus: readonly DrawnFocus[]): Track {
-  const track = trackThrough(points);
-  const shifted = [0, -15, 15, -26, 26].map((by) => {
-    const aside = asideOf(pointOn(track, 0), pointOn(track, 1), by);
-    return trackThrough(points.map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y })));
-  });
-  const takesLabel = (one: Track) =>
-    focus.some(({ shapes, box, points: own }) => {
-      const gapTo = (way: Track) => distanceToTrack(centreOf(box), way);
-      return shapes.length > 0 && gapTo(one) < Math.min(gapTo(track), gapTo(trackThrough(own)));
-    });
-  return shifted.find((one) => isFree(boxAt(pointOn(one, CROSS.share), CROSS), occupied) && !takesLabel(one)) ?? track;
 }
 
 /** The direction that is cut, if the other one works. */

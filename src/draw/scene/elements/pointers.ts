@@ -11,13 +11,13 @@ import type { Content } from '../input/content.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import { type Board, drawArrow, fromCardToCard } from './arrow.ts';
-import { isFree, type Occupied, placesBeside, placesOn } from './labels.ts';
+import { claimPlace, type Occupied, placesBeside, placesOn } from './labels.ts';
 
 type Pointer = Content['pointers'][number];
 
 const STROKE = { plain: 1.8, toned: 2.6 };
 /** The process still points there, but no message can follow. */
-const ACROSS_A_CUT = { dash: '2 7', opacity: 0.55 };
+const ACROSS_A_CUT = { opacity: 0.3 };
 const LABEL = { height: 17, padding: 4, radius: 4, gap: 3, clearance: 10 };
 /** Two pointers between the same processes each move this far off their route. */
 const MUTUAL_OFFSET = 0.45;
@@ -41,7 +41,6 @@ export function drawPointers(
     const arrows = [...occupied.arrows, ...lines.filter((other) => other !== points)];
     const place = label === '' ? undefined : placeFor(label, track, { ...occupied, arrows });
     if (place === undefined) return [];
-    occupied.labels.push(place);
     return [
       rect(place, LABEL.radius, { fill: 'surface' }),
       text(label, centreOf(place), FONTS.label, 'muted', 'middle'),
@@ -73,5 +72,5 @@ function trackFor({ from, to }: Pointer, board: Board, isMutual: boolean): Track
 function placeFor(label: string, track: Track, occupied: Occupied): Box | undefined {
   const size = { width: textWidth(label, FONTS.label) + 2 * LABEL.padding, height: LABEL.height };
   const places = [...placesOn(track, size), ...placesBeside(track, size, LABEL.gap)];
-  return places.find((box) => isFree(box, occupied, LABEL.clearance));
+  return claimPlace(places, occupied, { margin: LABEL.clearance });
 }

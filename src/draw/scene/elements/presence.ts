@@ -1,5 +1,6 @@
 /** Decides which cards and stopwatches play a part in a picture. */
 
+import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
@@ -15,7 +16,9 @@ export function presenceOf(card: CardContent, input: SceneInput, needs: SpaceNee
   const cardNeeds = needs.cards.get(card.id);
   if (cardNeeds === undefined || input.world.isHeld || isInvolved(card, input)) return 'full';
   if (!cardNeeds.isRelevant || (cardNeeds.isClient && !cardNeeds.isActive)) return 'unused';
-  const isIdle = own(input.content.scene.cards ?? {}, card.id)?.idle ?? cardNeeds.isClient;
+  if (cardNeeds.isClient && card.role === strings.done && input.isInteractive && !input.upcoming) return 'faint';
+  const isWaiting = input.world.processes.some(({ id, timers }) => id === card.id && timers.length > 0);
+  const isIdle = own(input.content.scene.cards ?? {}, card.id)?.idle ?? (cardNeeds.isClient && !isWaiting);
   return isIdle && isSlide(input) && input.focus.length > 0 ? 'faint' : 'full';
 }
 

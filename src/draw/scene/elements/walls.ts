@@ -1,5 +1,5 @@
 /**
- * A partition as a wall: a straight one, or else one around its smaller side. Where neither fits, the sides get tints and
+ * A partition as a wall: straight ones, or else one around its smaller side. Where neither fits, the sides get tints and
  * letters instead (`with-tags.ts`).
  */
 
@@ -30,8 +30,9 @@ import type { Segment } from '../../track.ts';
 import { isInForce, walledAt } from '../input/partitions.ts';
 import { isPartitionTold, type SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
-import { type Board, drawPill, pillSize } from './arrow.ts';
-import { isClear, isFree, type Occupied } from './labels.ts';
+import type { Board } from './arrow.ts';
+import { drawFaultLabel, faultLabelSize } from './fault-label.ts';
+import { claimPlace, type Occupied } from './labels.ts';
 
 export interface WallBoard extends Pick<Board, 'boxes' | 'circle'> {
   /** The pairs of processes that exchange messages. */
@@ -107,11 +108,12 @@ function drawRings({ run, world, about }: SceneInput, boxes: WallBoard['boxes'],
 
 /** At the first of the points that has room. It is filled while the sentence tells the partition. */
 function drawWallName(input: SceneInput, points: readonly Point[], occupied: Occupied): readonly Shape[] {
-  const places = points.map((point) => boxAt(point, pillSize(strings.partition)));
-  const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
-  if (place === undefined) return [];
-  occupied.labels.push(place);
-  return drawPill(strings.partition, centreOf(place), 'fault', !isPartitionTold(input));
+  const places = points.map((point) => boxAt(point, faultLabelSize(strings.partition)));
+  return drawFaultLabel(
+    strings.partition,
+    claimPlace(places, occupied, { mayCoverLines: true }),
+    isPartitionTold(input),
+  );
 }
 
 function drawWall(pieces: readonly Segment[], frame: Box, isTold: boolean): readonly Shape[] {
@@ -158,19 +160,29 @@ function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall 
     // On a hash ring, links run between dots, so the wall separates the dots too.
     ...ids.flatMap((id) => circle?.dots.get(id) ?? []).map((dot) => ({ ...dot, width: 0, height: 0 })),
   ];
-  const [own, others, third] = groups.filter((ids) => boxesOf(ids).length > 0);
-  if (own === undefined || others === undefined || third !== undefined) return undefined;
-  const all = boxesOf([...cards.keys()]);
-  const area = padded(boundsOf(all), OVERHANG);
-  const whole =
-    partingLine(boxesOf(own), boxesOf(others), area) ?? partingLine(boxesOf(own, 1), boxesOf(others, 1), area);
-  if (whole === undefined) return undefined;
+  const sides = groups.filter((ids) => boxesOf(ids).length > 0);
+  const area = padded(boundsOf(boxesOf([...cards.keys()])), OVERHANG);
+  const lines =
+    partingLines(
+      sides.map((ids) => boxesOf(ids)),
+      area,
+    ) ??
+    partingLines(
+      sides.map((ids) => boxesOf(ids, 1)),
+      area,
+    );
+  if (!lines?.length) return undefined;
   const isInView = (point: Point) => [area, frame].every((box) => distanceToBox(point, box) === 0);
-  const steps = range(0, 1, STEP / distance(...whole)).map((share) => between(...whole, share));
-  const pieces = pairs(steps.filter(isInView));
+  const pieces = lines.flatMap((ends) =>
+    pairs(
+      range(0, 1, STEP / distance(...ends))
+        .map((share) => between(...ends, share))
+        .filter(isInView),
+    ),
+  );
   const middle = centreOf(area);
   return {
-    lines: [whole],
+    lines,
     pieces,
     points: pieces.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle)),
     ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
@@ -207,6 +219,26 @@ function enclosure(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | u
 function sidesOfBox({ x, y, width, height }: Box): readonly Segment[] {
   const start = { x, y: y + height };
   return pairs([start, { x: x + width, y: y + height }, { x: x + width, y }, { x, y }, start]);
+}
+
+/** One side after the other is parted from the rest. A later line ends at the earlier ones. */
+function partingLines(sides: readonly (readonly Box[])[], area: Box): readonly Segment[] | undefined {
+  if (sides.length < 2) return [];
+  for (const own of sides) {
+    const rest = sides.filter((side) => side !== own);
+    const line = partingLine(own, rest.flat(), area);
+    const later = line && partingLines(rest, area);
+    if (line && later) return [line, ...later.flatMap((one) => partBeside(one, line, centreOf(boundsOf(own))))];
+  }
+  return undefined;
+}
+
+/** What is left of a segment on the other side of `line` than `away`. */
+function partBeside([start, end]: Segment, [a, b]: Segment, away: Point): readonly Segment[] {
+  const sideOf = ({ x, y }: Point) => (x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x);
+  const [first = 0, last = 0] = [start, end].map((point) => sideOf(point) * Math.sign(sideOf(away)));
+  if (first > 0 === last > 0) return first > 0 ? [] : [[start, end]];
+  return [[between(start, end, first / (first - last)), first > 0 ? end : start]];
 }
 
 /** The straight line across the area that separates two sides most widely, if there is one. */

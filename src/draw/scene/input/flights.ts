@@ -10,14 +10,21 @@ export interface Shown {
 }
 
 /** Collapses transport segments, so that each message appears once from its send to its delivery. */
-export function foldedFlights({ drawnFlights, undelivered: waiting }: World): readonly Shown[] {
+export function foldedFlights(moving: readonly Flight[], waiting: readonly Flight[]): readonly Shown[] {
   const best = new Map<number, Flight>();
-  for (const flight of drawnFlights) {
+  for (const flight of moving) {
     if (flight.superfluous === true) continue;
     const known = best.get(flight.send);
     if (known === undefined || (known.loss !== undefined && flight.loss === undefined)) best.set(flight.send, flight);
   }
   return [...[...best.values()].map((flight) => ({ flight, behind: 0 })), ...queues(waiting)];
+}
+
+/** The messages that wait at a paused process. */
+export function unreadIn({ processes }: World): readonly Flight[] {
+  return processes.flatMap(({ status, inbox }) =>
+    status === 'paused' ? inbox.map((flight): Flight => ({ ...flight, waitsAt: 'receiver' })) : [],
+  );
 }
 
 /** More queues than this could not be told apart or clicked. */
@@ -34,13 +41,16 @@ function queues(waiting: readonly Flight[]): readonly Shown[] {
   return [...heads.values()].slice(0, MAX_QUEUES);
 }
 
-/** The fraction of its path that a message has travelled at `at`. */
-export function progressAt({ waitsAt, sentAt, arrivesAt }: Way, at: TrueTime): number {
+/** The fraction of its path that a message has travelled at `at`. The path of a blocked message ends at the wall. */
+export function progressAt({ waitsAt, sentAt, arrivesAt, blockedAt = arrivesAt }: Way, at: TrueTime): number {
   if (waitsAt !== undefined) return WAITING_POSITIONS[waitsAt];
-  return arrivesAt <= sentAt ? 1 : clamp((at - sentAt) / (arrivesAt - sentAt), 0, 1);
+  return blockedAt <= sentAt ? 1 : clamp((at - sentAt) / (blockedAt - sentAt), 0, 1);
 }
 
-type Way = Pick<Flight, 'sentAt' | 'arrivesAt'> & { readonly waitsAt?: Flight['waitsAt'] };
+interface Way extends Pick<Flight, 'sentAt' | 'arrivesAt'> {
+  readonly waitsAt?: Flight['waitsAt'];
+  readonly blockedAt?: TrueTime | undefined;
+}
 
 /** With reduced motion, a message moves in this many discrete steps. */
 const STEPS = 4;
@@ -50,4 +60,4 @@ export function inSteps(share: number, reducedMotion: boolean): number {
 }
 
 /** The position of a waiting message, as a fraction of its link. */
-const WAITING_POSITIONS = { sender: 0.08, link: 0.6, receiver: 0.96 } as const;
+const WAITING_POSITIONS = { sender: 0, link: 0.6, receiver: 0.96 } as const;

@@ -7,6 +7,7 @@ import { type FocusMessage, focusOf } from '../../../story/moments/focus.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
 import type { Run } from './content.ts';
+import { unreadIn } from './flights.ts';
 import { type Message, messageUnderWay, sentMessage } from './messages.ts';
 import { areSeparated } from './partitions.ts';
 
@@ -16,6 +17,22 @@ export interface FocusArrow extends Pick<FocusMessage, 'from' | 'to' | 'weight' 
   readonly fate: Message['fate'] | 'crashed' | 'missing' | 'silent';
   /** Undefined for a message that was never sent. */
   readonly message: Message | undefined;
+  /** How far a message on its way has come, from 0 to 1. Without it, the whole arrow is dashed. */
+  readonly progress?: number;
+  /** Its message ended before the playhead. */
+  readonly isPast?: boolean;
+  /** The sentence is not about it. It is drawn because it is on its way. */
+  readonly isUntold?: true;
+  /** It is sent before the picture is drawn again, and is hidden until then. */
+  readonly isUpcoming?: boolean;
+  /** The number of messages that it stands for, if that is more than one. */
+  readonly count?: number;
+}
+
+export function wordsOfArrow({ fate, words, mark }: FocusArrow): string {
+  if (fate === 'lost') return strings.lostMessage(words);
+  if (mark !== undefined) return strings.markedMessage(mark, words);
+  return fate === 'missing' ? strings.lateMessage(words) : words;
 }
 
 /** Each arrow has its fate as of `world`. Held messages are skipped, because they are drawn as selectable moves. */
@@ -27,7 +44,8 @@ export function focusArrows(
 ): readonly FocusArrow[] {
   const { messages, silences } = focusOf(run, moment);
   const past = run.trace.prefix(world.events);
-  const flights = [...world.undelivered, ...world.drawnFlights];
+  const flights = [...world.undelivered, ...world.flights];
+  const unread = unreadIn(world);
   const sent = messages.flatMap(({ send, isMissing, ...arrow }): FocusArrow[] => {
     if (send >= world.events) return [];
     const end = fateOf(past, send);
@@ -42,7 +60,9 @@ export function focusArrows(
     const isCutAt = (at: number) => areSeparated(run.scenario.faults, arrow.from, arrow.to, at);
     // Otherwise it would seem to get through the cut.
     const isEarlier = hasArrived && isCutAt(moment?.at ?? 0) && !isCutAt(message.arrivesAt);
-    return [{ ...arrow, words: isEarlier ? strings.earlierMessage(message.words) : message.words, fate, message }];
+    const isUnread = fate === 'under way' && unread.some((one) => one.send === send);
+    const worded = isEarlier ? strings.earlierMessage : isUnread ? strings.waitingMessage : String;
+    return [{ ...arrow, words: worded(message.words), fate, message }];
   });
   const weight = sent.some((arrow) => arrow.weight === 'key') ? 'chain' : 'key';
   const silent = silences.map(({ from, to, words = strings.noMessage }): FocusArrow => {

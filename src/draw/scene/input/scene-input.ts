@@ -7,12 +7,11 @@ import type { Flight, World } from '../../../core/sim/world.ts';
 import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
 import { type About, aboutOf } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
-import { isReplaced } from '../../../story/moments/outdated.ts';
 import { type Content, contentOf } from './content.ts';
-import { foldedFlights } from './flights.ts';
 import { type FocusArrow, focusArrows } from './focus-arrows.ts';
-import { beforeLastChange, type Message, messageUnderWay } from './messages.ts';
+import { beforeLastChange } from './messages.ts';
 import { cutsLinks, isInForce } from './partitions.ts';
+import { withoutOutdated } from './past-arrows.ts';
 
 export interface SceneInput {
   /** Its trace also contains the events after `world.events`. */
@@ -26,7 +25,7 @@ export interface SceneInput {
   /** The moment whose sentence is shown. */
   readonly moment: Moment | undefined;
   readonly about: About;
-  /** Its messages. Once they are replaced, only those that are still on their way. */
+  /** Its messages, without those that have given way. A form also gets all others that travel (`withTravelling`). */
   readonly focus: readonly FocusArrow[];
   /** Messages that are sent before the picture is drawn again. */
   readonly upcoming?: readonly Flight[] | undefined;
@@ -39,7 +38,7 @@ export interface SceneInput {
   readonly openRule?: string | undefined;
   /** It is not one of a series, so its layout need not match that of other moments. */
   readonly standsAlone?: boolean | undefined;
-  /** A frame of a film between two moments. A form that draws whole arrows marks how far each message has come. */
+  /** A frame of a film between two moments. */
   readonly isFilmed?: boolean;
   /** On the page, a process that plays no part still needs a place to be pressed. */
   readonly isInteractive?: boolean;
@@ -64,7 +63,7 @@ export function sceneInputOf(
   const content = contentOf(simulation, world, figure);
   const focus = focusArrows(simulation, content.named, moment, world);
   // Among phases, as on the timeline, each arrow stands at its own time.
-  const isPast = moment !== undefined && content.scene.phases === undefined && isReplaced(simulation, moment, world.at);
+  const isTimeless = moment !== undefined && content.scene.phases === undefined;
   return {
     run: simulation,
     world,
@@ -74,7 +73,7 @@ export function sceneInputOf(
     about: aboutOf(simulation, moment),
     figure,
     only: visibleProcesses(simulation.trace, visibilityIn(moment)),
-    focus: isPast ? focus.filter(({ message }) => message?.fate === 'under way') : focus,
+    focus: isTimeless ? withoutOutdated(focus, simulation, moment, world) : focus,
   };
 }
 
@@ -96,17 +95,4 @@ export function isPartitionTold({ about }: SceneInput): boolean {
 /** The run is paused exactly on a moment. */
 export function isAtRest({ upcoming, moment, world }: SceneInput): boolean {
   return upcoming === undefined && moment?.at === world.at;
-}
-
-/** The in-flight messages outside the focus. Background traffic is omitted while paused on a moment. */
-export function otherMessages(input: SceneInput): readonly Message[] {
-  const { run, world, content, focus, moment, upcoming = [] } = input;
-  const { hidden } = visibilityIn(moment);
-  // For its main moments, a built-in protocol has already put the relevant messages in the focus.
-  const isChosen = run.scenario.code === undefined && moment?.weight !== 'detail';
-  return [...foldedFlights(world).map(({ flight }) => flight), ...upcoming]
-    .filter(({ send, copy }) => !focus.some(({ message }) => message?.send === send && message.copy === copy))
-    .filter((flight) => areEndsShown(input, flight) && !hidden.includes(flight.send))
-    .map((flight) => messageUnderWay(run, content.named, flight))
-    .filter(({ isRoutine, waitsAt }) => !isAtRest(input) || (!isRoutine && (!isChosen || waitsAt === 'link')));
 }

@@ -6,6 +6,7 @@ import { asideOf, type Box, between, distance, type Point, type Size } from '../
 import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Circle } from '../../../core/scene/scene.ts';
+import { distanceToTrack, trackThrough } from '../../track.ts';
 import type { PairNeeds, SpaceNeeds } from '../needs/space-needs.ts';
 import {
   DOT_RADIUS,
@@ -146,6 +147,8 @@ function lineUp(members: readonly Member[], along: (id: ProcessId) => number, li
   });
 }
 
+const SIDESTEPS = [15, -15, 30, -30, 45, -45, 60, -60, 80, -80, 100, -100];
+
 export function chords(dots: Places, ports: Places, needs: SpaceNeeds): Placement['routes'] {
   return new Map([...needs.pairs].map(([key, pair]) => [key, chord(dots, ports, pair)]));
 }
@@ -157,7 +160,14 @@ export function chord(dots: Places, ports: Places, pair: PairNeeds): Route {
   // A link between neighbours would lie on the circle, so it bends inwards. So does one between two cards.
   const middle = between(start, end, 0.5);
   const pull = Math.min(0.42, (0.5 * distance(start, end) + DOT_RADIUS) / (distance(middle, CENTRE) || 1));
-  const bend = between(middle, CENTRE, dots.has(pair.a) === dots.has(pair.b) ? pull : 0.05);
+  const isOfOneKind = dots.has(pair.a) === dots.has(pair.b);
+  const usual = between(middle, CENTRE, isOfOneKind ? pull : 0.05);
+  // A link to a card bends sideways where it would pass through another process.
+  const others = [...dots].filter(([id]) => id !== pair.a && id !== pair.b);
+  const isOpen = (bend: Point) =>
+    others.every(([, dot]) => distanceToTrack(dot, trackThrough([start, bend, end])) > DOT_RADIUS + LANE);
+  const sideways = (isOfOneKind ? [] : SIDESTEPS).map((by) => asideOf(start, end, by));
+  const bend = [usual, ...sideways.map(({ x, y }) => ({ x: usual.x + x, y: usual.y + y }))].find(isOpen) ?? usual;
   const short = (id: ProcessId, point: Point) =>
     dots.has(id) ? between(point, bend, (DOT_RADIUS + 2) / (distance(point, bend) || 1)) : point;
   const aside = asideOf(start, end, LANE / 3);

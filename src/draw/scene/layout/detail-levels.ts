@@ -1,8 +1,8 @@
 /** Fallbacks that remove detail from the cards step by step, to keep text above the minimum size. */
 
 import { FONTS, textWidth } from '../../text.ts';
-import { wordsOfArrow } from '../elements/focus.ts';
 import { inTwoLines } from '../elements/focus-labels.ts';
+import { wordsOfArrow } from '../input/focus-arrows.ts';
 import { type CardNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import type { CardDetail } from './card-size.ts';
 

@@ -8,7 +8,6 @@ import { soft } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
-import { drawDashKey, keySize } from '../elements/dash-key.ts';
 import { type Emphasis, emphasisOf } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
@@ -78,10 +77,10 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),
   );
-  labels.push(...walls.drawLabels(), ...drawDashKey(input, focus, occupied, keySize(scale)));
+  labels.push(...walls.drawLabels());
   const wayOf = (message: Message) =>
     routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
-  const flights = drawFlights(input, wayOf, occupied);
+  const flights = drawFlights(input, focus, wayOf, occupied);
   const cards = content.cards.flatMap((card, lane) => {
     const box = boxes.get(card.id);
     if (box === undefined) return [];

@@ -4,14 +4,14 @@ import * as strings from '#strings/scene.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { pointOn, type Track, trackThrough } from '../../track.ts';
-import { pillSize } from '../elements/arrow.ts';
+import { drawFaultLabel, faultLabelSize } from '../elements/fault-label.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
-import { type Occupied, placesBeside, placesOn } from '../elements/labels.ts';
+import { claimPlace, type Occupied, placesBeside, placesOn } from '../elements/labels.ts';
 import {
   changedByPair,
   type DrawnLink,
-  drawFaultLabel,
-  FAULTY_LINK,
+  directed,
+  drawFaultyLine,
   faultOf,
   HEALTHY_LINK,
   type Link,
@@ -56,8 +56,12 @@ export function drawLinks(input: SceneInput, options: LinkOptions): readonly Dra
     const fault = isParted ? strings.cut : faultOf(states, run.scenario.network);
     if (fault === '')
       return isInteractive || !isSlide(input) || isHealed(link) ? drawHealthy(link, layout, used) : link;
-    if (isParted) return { ...(isDotted(link, input, omitted) ? dotted(link) : link), fault };
-    return { ...dotted(link), fault, label: drawLabel(link, onlyCut(states) ? strings.cutOneWay : fault, options) };
+    if (isParted)
+      return { ...link, fault, shapes: isTinted(link, input, omitted) ? drawFaultyLine(link.track, fault) : [] };
+    const oneWay = onlyCut(states);
+    const words = oneWay ? strings.cutOneWay : fault;
+    const shapes = drawFaultyLine(oneWay ? directed(link, oneWay) : link.track, words);
+    return { ...link, shapes, fault, label: drawLabel(link, words, options) };
   });
   // Omit `fate` to keep cuts visible: in this form, a lost message is not drawn on top of its link.
   return underArrows(
@@ -87,7 +91,7 @@ function drawHealthy(link: Link, layout: LogsLayout, used: ReadonlySet<string>):
 }
 
 /** A wall says it all. So does the ring around a process that is cut off, if there are arrows to look at. */
-function isDotted(
+function isTinted(
   { from, to, track }: Link,
   { run, world, content, focus }: SceneInput,
   omitted: readonly CardContent[],
@@ -98,20 +102,16 @@ function isDotted(
   return track.points.length === 2 && !(isRinged && focus.length > 0);
 }
 
-function dotted(link: Link): Link {
-  return { ...link, shapes: [line(link.track.points, FAULTY_LINK)] };
-}
-
 /** On the link, else in the gap between two neighbours, else beside the link. */
 function drawLabel(link: Link, words: string, options: LinkOptions): readonly Shape[] {
-  const size = pillSize(words);
+  const size = faultLabelSize(words);
   const inGap = areNeighbours(options.layout, link) ? placesOn(gapAt(link, options), size) : [];
   const places = [
     ...placesOn(link.track, size),
     ...inGap.toSorted((a, b) => a.x - b.x),
     ...placesBeside(link.track, size, LABEL_GAP),
   ];
-  return drawFaultLabel(words, places, options.occupied);
+  return drawFaultLabel(words, claimPlace(places, options.occupied));
 }
 
 /** The line between two neighbours, along their rows. */

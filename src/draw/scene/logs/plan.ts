@@ -2,9 +2,9 @@
 import { sum } from 'd3';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import { wordsOfArrow } from '../elements/focus.ts';
 import { inTwoLines } from '../elements/focus-labels.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
+import { wordsOfArrow } from '../input/focus-arrows.ts';
 import { type Largest, largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { isEver, LABEL_HEIGHT, type LogsMeasures, PADDING } from './measure.ts';
 

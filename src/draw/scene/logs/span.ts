@@ -2,7 +2,7 @@
 import { type Box, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
 import { rect, type Shape, text, withBackground } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
-import { isFree, type Occupied } from '../elements/labels.ts';
+import { claimPlace, type Occupied } from '../elements/labels.ts';
 import type { CardContent } from '../input/content.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import { logOf } from './cell.ts';
@@ -45,11 +45,9 @@ export function drawSpan(
     return { inRow: [blank, frame, after], beside: [] };
   }
   const heights = [row.y + row.height + LABEL_HEIGHT / 2, row.y - LABEL_HEIGHT / 2];
-  const free = (['middle', 'start', 'end'] as const)
-    .flatMap((anchor) =>
-      heights.map((height) => text(label, { x: x + OFFSETS[anchor], y: height }, FONTS.strong, color, anchor)),
-    )
-    .find((words) => isFree(words.box, occupied));
-  if (free) occupied.labels.push(free.box);
+  const places = (['middle', 'start', 'end'] as const).flatMap((anchor) =>
+    heights.map((height) => text(label, { x: x + OFFSETS[anchor], y: height }, FONTS.strong, color, anchor)),
+  );
+  const free = claimPlace(places, occupied);
   return { inRow: [frame], beside: free ? withBackground(free) : [] };
 }

@@ -3,12 +3,12 @@
 import { own } from '../../../core/base/own.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
-import { emphasisOf } from '../elements/emphasis.ts';
 import { isInvolved, isSlide, presenceOf } from '../elements/presence.ts';
 import { formNameOf, isCircle } from '../form-name.ts';
 import type { CardContent } from '../input/content.ts';
 import { areSeparated, walledAt } from '../input/partitions.ts';
-import { hasLinkFaults, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { hasLinkFaults, type SceneInput } from '../input/scene-input.ts';
+import { withTravelling } from '../input/travelling-arrows.ts';
 import { placesIn } from '../layout/places.ts';
 import type { FormOf } from '../picture.ts';
 import { needsFor } from './needs-for.ts';
@@ -20,16 +20,17 @@ const BARE_ARROW = 20;
 
 /** `whole`: the run's needs. They are returned for a picture of a series, and for forms that scale by themselves. */
 export function momentNeeds(formOf: FormOf, whole: SpaceNeeds, input: SceneInput): SpaceNeeds {
-  const { content, before, focus } = input;
+  const { content, before } = input;
   if (!input.standsAlone || !isSlide(input) || !['cards', 'crowd', 'logs'].includes(formNameOf(whole.scene)))
     return whole;
   // An author has placed processes, strokes and notes in the page's layout.
   if (placesIn(input.run, input.figure).chosen.size > 0) return whole;
   if (marksIn(input.moment, input.figure ?? 'scene').some(({ kind }) => kind === 'pen' || kind === 'note'))
     return whole;
+  const { focus } = withTravelling(input);
   const current = needsOf(content, before);
   // Every process of a hash ring bounds an arc.
-  const shown = content.cards.filter((card) => isCircle(whole.layout) || isNeeded(card, input, whole));
+  const shown = content.cards.filter((card) => isCircle(whole.layout) || isNeeded(card, { ...input, focus }, whole));
   const cards = new Map(
     [...current.cards]
       .filter(([id]) => shown.some((card) => card.id === id))
@@ -39,7 +40,7 @@ export function momentNeeds(formOf: FormOf, whole: SpaceNeeds, input: SceneInput
       }),
   );
   if (cards.size === 0) return whole;
-  const busy = [...focus, ...otherMessages(input), ...content.pointers].map(({ from, to }) => pairKey(from, to));
+  const busy = [...focus, ...content.pointers].map(({ from, to }) => pairKey(from, to));
   const pairs = [...whole.pairs]
     .filter(
       ([key, { a, b }]) =>
@@ -96,7 +97,7 @@ function isNeeded(card: CardContent, input: SceneInput, whole: SpaceNeeds): bool
   const { run, content, moment } = input;
   const { cards = {}, logs } = content.scene;
   if (presenceOf(card, input, whole) !== 'full') return false;
-  if (isInvolved(card, input) || emphasisOf(card, input) !== 'quiet') return true;
+  if (isInvolved(card, input)) return true;
   const isAside = logs
     ? !logs.of.includes(card.id)
     : run.scenario.clients.includes(card.id) && own(cards, card.id)?.idle !== false;

@@ -14,7 +14,7 @@ export function needsFor(formOf: FormOf, content: Content): SpaceNeeds {
 /** Grows `needs` to fit anything in the input that the measurement missed. Returns the same object if it already fits. */
 export function grownNeeds(formOf: FormOf, needs: SpaceNeeds, { run, world, content, focus }: SceneInput): SpaceNeeds {
   const pairs = new Map<string, PairNeeds>();
-  for (const { from, to, send } of world.drawnFlights)
+  for (const { from, to, send } of [...world.drawnFlights, ...world.undelivered])
     if (!needs.pairs.has(pairKey(from, to)))
       addPair(pairs, from, to, textWidth(wordsOfMessage(run, content.named, send), FONTS.strong));
   for (const { from, to, words } of focus)

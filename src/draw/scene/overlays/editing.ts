@@ -1,4 +1,4 @@
-/** What a paused scene adds once the user has edited the run, so that more edits can follow at the same instant. */
+/** What a paused scene adds once the user has edited the run: the messages that they have dropped. */
 import { distanceToBox } from '../../../core/base/geometry.ts';
 import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
 import { findSend } from '../../../core/model/trace/find-send.ts';
@@ -6,33 +6,11 @@ import type { World } from '../../../core/sim/world.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import { pointOn, trackThrough } from '../../track.ts';
 import { drawCross } from '../elements/arrow.ts';
-import { foldedFlights } from '../input/flights.ts';
-import type { FocusArrow } from '../input/focus-arrows.ts';
-import { messageUnderWay, sentMessage } from '../input/messages.ts';
-import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import { sentMessage } from '../input/messages.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
 
-/** Enough for a broadcast in the largest cluster. */
-const MAX_ADDED = 16;
 const CROSS = { arm: 7, shares: [0.7, 0.85, 0.5, 0.3] } as const;
-
-/** A new fault or request takes the focus. The messages that are on their way stay, as grey arrows. */
-export function withMessagesUnderWay(input: SceneInput): SceneInput {
-  const { run, world, content, moment, focus } = input;
-  const isEdit =
-    moment?.faults?.length || run.scenario.workload.some(({ when }) => 'at' in when && when.at === world.at);
-  if (!isEdit || !isAtRest(input) || world.isHeld) return input;
-  const added = foldedFlights(world)
-    .filter(({ flight }) => flight.from !== flight.to && !focus.some(({ message }) => message?.send === flight.send))
-    .map(({ flight }) => messageUnderWay(run, content.named, flight))
-    .sort((a, b) => b.send - a.send);
-  const notable = added.filter(({ isRoutine }) => !isRoutine);
-  const arrows = (notable.length > 0 ? notable : added).slice(0, MAX_ADDED).map((message): FocusArrow => {
-    const { from, to, words, fate } = message;
-    return { from, to, words, fate, message, weight: 'sibling', step: undefined };
-  });
-  return { ...input, focus: [...focus, ...arrows] };
-}
 
 /** A message that is dropped late in its flight is lost before the playhead. Its arrow stays, to show the loss. */
 export function withDroppedMessage(input: SceneInput, index: number | undefined): SceneInput {

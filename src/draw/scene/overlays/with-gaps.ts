@@ -14,7 +14,7 @@ const GAP = 0.35;
 const POLYLINE = /^[-ML\d. ]+$/;
 
 export function withGaps(picture: Picture): Picture {
-  const labelled = picture.focus.filter(({ shapes }) => shapes.length > 0);
+  const labelled = picture.focus.filter(({ shapes, isUpcoming }) => shapes.length > 0 && !isUpcoming);
   if (labelled.length === 0) return picture;
   const boxes = labelled.map(roomOf);
   // A label may lie on its own arrow.

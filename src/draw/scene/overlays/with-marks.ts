@@ -12,9 +12,11 @@ import type { Form, Picture } from '../picture.ts';
 import { markableScene } from './markable-scene.ts';
 import { withGaps } from './with-gaps.ts';
 import { withLinks } from './with-links.ts';
+import { withMessageKey } from './with-message-key.ts';
 import { occupiedIn, withReason } from './with-reason.ts';
 import { withTags } from './with-tags.ts';
 import { withTies } from './with-ties.ts';
+import { drawWithTravelling } from './with-travelling.ts';
 import { withoutAccent } from './without-accent.ts';
 
 /** The size of a note's words, relative to the smallest text. */
@@ -40,15 +42,17 @@ function pictureWithMarks(picture: Picture, input: SceneInput, size: Size): Pict
   return { ...quiet, marks: [...kept(notes), ...drawPenStrokes(marks, markable)] };
 }
 
-/** Adds to a form what all forms have: the look of healthy links, tags, the deciding comparison, and the author's marks. */
+/** Adds to a form what all forms have: all that travels, the look of links, tags, the deciding comparison, marks and a key. */
 export function annotated(form: Form): Form {
   return {
     ...form,
     arrange(needs, size, places) {
       const draw = form.arrange(needs, size, places);
-      return (input) => {
-        const tagged = withTags(withTies(withLinks(draw(input), input)), input, size);
-        return withGaps(pictureWithMarks(withoutAccent(withReason(tagged, input, size), input), input, size));
+      return (told) => {
+        const { input, picture } = drawWithTravelling(draw, told);
+        const tagged = withTags(withTies(withLinks(picture, told)), input, size);
+        const marked = pictureWithMarks(withoutAccent(withReason(tagged, input, size), input), input, size);
+        return withGaps(withMessageKey(marked, input));
       };
     },
   };

@@ -16,7 +16,7 @@ import { labelled, linesBelow, rect, type Shape } from '../../shapes.ts';
 import { balanced, FONTS, type Font, textFloor, widestOf } from '../../text.ts';
 import { passesThrough } from '../../track.ts';
 import { withEmphasis } from '../elements/emphasis.ts';
-import { isClear, isFree, type Occupied, placesOn } from '../elements/labels.ts';
+import { isClear, isFree, type Occupied, placesAcross, placesOn } from '../elements/labels.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
 import type { Tag } from './tag.ts';
@@ -28,8 +28,6 @@ const TINT = 7;
 /** The widths at which a tag breaks its lines, in ems. */
 const WIDTHS = [16, 9];
 const LINE = 1.3;
-/** From the side of the frame. */
-const EDGE = 8;
 
 interface DrawnTag {
   readonly box: Box;
@@ -140,12 +138,4 @@ function placesAt({ x, y, width, height }: Box, size: Size): readonly Box[] {
       [y - size.height / 2, y + height - size.height / 2].map((top) => ({ ...size, x: left, y: top })),
     ),
   ];
-}
-
-/** Row by row, from the top left, where the sentence begins. */
-function placesAcross({ x, y, width, height }: Box, size: Size): readonly Box[] {
-  const last = x + width - size.width - EDGE;
-  return range(y + 2, y + height, size.height / 2).flatMap((top) =>
-    [...range(x + EDGE, last, size.width / 2), last].map((left) => ({ ...size, x: left, y: top })),
-  );
 }

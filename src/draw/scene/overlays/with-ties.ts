@@ -14,8 +14,8 @@ export function withTies(picture: Picture): Picture {
   return ties.length === 0 ? picture : { ...picture, pointers: [...picture.pointers, ...ties] };
 }
 
-function isMisleading({ shapes, box, words, step }: DrawnFocus, { focus, links }: Picture): boolean {
-  if (shapes.length === 0) return false;
+function isMisleading({ shapes, box, words, step, isUpcoming }: DrawnFocus, { focus, links }: Picture): boolean {
+  if (shapes.length === 0 || isUpcoming) return false;
   const gapTo = (points: readonly Point[]) => distanceToTrack(centreOf(box), { points, length: 0 });
   const alike = focus.filter((one) => one.words === words && one.step === step);
   const own = Math.min(...alike.map(({ points }) => gapTo(points)));

@@ -1,12 +1,10 @@
 /** Routes and styles the arrows of the visible bands. Focus messages and those to the acting process are emphasized. */
 
 import { type Box, between, clamp, type Point, padded } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { hueNamedIn } from '../../colors.ts';
-import { circle, type Shape } from '../../shapes.ts';
-import { passesThrough, pointOn, trackThrough } from '../../track.ts';
-import type { RoutedArrow } from '../elements/focus.ts';
+import { passesThrough } from '../../track.ts';
+import type { RoutedArrow } from '../elements/arrow-line.ts';
 import { progressAt } from '../input/flights.ts';
 import { messageUnderWay, sentMessage } from '../input/messages.ts';
 import { partitionsAt, separates } from '../input/partitions.ts';
@@ -37,15 +35,6 @@ export function routeArrows(story: Story, grid: Grid, boxes: readonly Box[]): re
     .filter(({ fate, from, to }) => fate === 'silent' && story.lanes.includes(from) && story.lanes.includes(to))
     .flatMap((one) => (box ? { ...one, points: [one.from, one.to].map((id) => ({ x: box.x, y: grid.yOf(id) })) } : []));
   return [...sent, ...silent].sort((a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight));
-}
-
-/** A dot on the arrow of each message that is under way. */
-export function drawProgress(arrows: readonly RoutedArrow[], at: TrueTime): readonly Shape[] {
-  return arrows.flatMap(({ fate, message, points }) =>
-    fate === 'under way' && message
-      ? circle(pointOn(trackThrough(points), progressAt(message, at)), 5.5, { fill: 'accent' })
-      : [],
-  );
 }
 
 /** An end in a band that is not shown lies at the edge, between two lanes. */
@@ -134,5 +123,6 @@ function styleOf({ input, bands }: Story, arrow: Arrow, end: number | undefined)
     (isBad || fate === 'lost' ? 'fault' : focused ? undefined : 'muted');
   const { tone, mark } = focused ?? {};
   const words = mark === undefined ? '' : (focused?.words ?? '');
-  return { from, to, message, fate, weight, color, tone, mark, step: undefined, words };
+  const progress = flight && fate === 'under way' && { progress: progressAt(message, world.at) };
+  return { from, to, message, fate, weight, color, tone, mark, step: undefined, words, ...progress };
 }

@@ -8,13 +8,12 @@ import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { circle } from '../../shapes.ts';
 import { textFloor } from '../../text.ts';
 import { orCards } from '../elements/cards.ts';
-import { drawDashKey } from '../elements/dash-key.ts';
 import { type DrawnFocus, drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { NO_PLACES, orderedRows, type Places } from '../layout/places.ts';
 import { largestIn, layoutNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { drawProgress, routeArrows } from './arrows.ts';
+import { routeArrows } from './arrows.ts';
 import { isMentioned } from './essentials.ts';
 import { withLostMessages } from './fault-handles.ts';
 import { drawBands, drawHeadings } from './headings.ts';
@@ -103,11 +102,9 @@ function drawPhases(story: Story, size: Size, names: number, places: Places): Pi
     laneEnds: laneEnds(story, grid),
     handles: lines.flatMap(({ handles = [] }) => handles).map((handle) => withLostMessages(handle, story, focus)),
     labels: [
-      ...(story.input.isFilmed ? drawProgress(arrows, story.input.world.at) : []),
       ...footer.labels,
       ...notes,
       ...drawLosses(focus, grid, occupied),
-      ...drawDashKey(story.input, focus, withFooter, footerEm),
       ...drawKey(story, footerBox, footerEm, withFooter),
       ...drawHeadings(story, grid),
       ...results.flatMap(({ shapes }) => shapes),

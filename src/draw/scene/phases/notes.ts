@@ -7,7 +7,7 @@ import { withNames } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
-import { isClear, isFree, type Occupied } from '../elements/labels.ts';
+import { claimPlace, isClear, type Occupied } from '../elements/labels.ts';
 import type { Stop } from './bands.ts';
 import { bold, ems, type Grid, plain } from './layout.ts';
 import type { Place } from './spacing.ts';
@@ -98,9 +98,8 @@ export function drawWords(
   hue: Hue = 'fault',
 ): readonly Shape[] {
   const boxes = places.map((at) => boxAt(at, { width: (ems(words) + 0.6) * em, height: 1.3 * em }));
-  const box = boxes.find((one) => isFree(one, occupied)) ?? boxes.find((one) => isClear(one, occupied));
+  const box = claimPlace(boxes, occupied, { mayCoverLines: true });
   if (box === undefined) return [];
-  occupied.labels.push(box);
   return [rect(box, 5, { fill: soft(hue) }), text(words, centreOf(box), bold(em), hue, 'middle')];
 }
 

@@ -3,8 +3,8 @@
 import type { Box } from '../../../core/base/geometry.ts';
 import { boxAt, clamp } from '../../../core/base/geometry.ts';
 import { rect, text } from '../../shapes.ts';
+import type { RoutedArrow } from '../elements/arrow-line.ts';
 import type { DrawnCard } from '../elements/card.ts';
-import type { RoutedArrow } from '../elements/focus.ts';
 import { xBefore } from './lanes.ts';
 import { bold, ems, type Grid } from './layout.ts';
 import type { Story } from './story.ts';

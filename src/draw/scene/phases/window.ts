@@ -17,7 +17,7 @@ export function mostBands({ input }: Story): number {
   return isSlide(input.run, input.world.at) ? MAX_PREPARED_BANDS : BRIEF_BANDS;
 }
 
-/** First those of the focus and of the user's faults, then earlier ones that no later band repeats, then later ones. */
+/** First those of the focus, of the user's faults and of what travels, then earlier ones that no later band repeats, then later ones. */
 export function windowOf<Sized extends { readonly index: number; readonly width: number }>(
   story: Story,
   room: number,
@@ -32,7 +32,8 @@ export function windowOf<Sized extends { readonly index: number; readonly width:
     shown.push(need);
     return true;
   };
-  for (const index of [...story.wanted, ...resultBands(story), ...faultBands(story), ...story.context]) add(index);
+  const first = [story.wanted, resultBands(story), faultBands(story), busyBands(story), story.context];
+  for (const index of first.flat()) add(index);
   const last = Math.max(0, ...shown.map(({ index }) => index));
   const isRepeated = (index: number) => shown.some((one) => one.index > index && isRetry(story, one.index, index));
   for (let index = last; isRepeated(index) || add(index); index -= 1);
@@ -81,4 +82,10 @@ function faultBands({ input: { run, about, world }, bands, stops }: Story): read
     return bands.find(({ arrows }) => arrows.some((one) => one.send.id === send))?.index ?? [];
   });
   return [...new Set(found)].slice(0, MAX_FAULTS);
+}
+
+/** Those with a message on its way, the latest first. */
+function busyBands({ input, bands }: Story): readonly number[] {
+  const sends = new Set(input.world.drawnFlights.map(({ send }) => send));
+  return bands.flatMap(({ index, arrows }) => (arrows.some(({ send }) => sends.has(send.id)) ? index : [])).reverse();
 }

@@ -94,7 +94,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
     dots: new Map(),
     labels: [...roles, ...ring.labels, ...pointers.labels, ...walls.drawLabels(), ...rule],
     focus,
-    flights: drawFlights(input, wayOf, occupied),
+    flights: drawFlights(input, focus, wayOf, occupied),
   };
 }
 

@@ -8,7 +8,6 @@ import { line } from '../../shapes.ts';
 import { trackOf } from '../../track.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { orCards } from '../elements/cards.ts';
-import { drawDashKey } from '../elements/dash-key.ts';
 import { emphasisOf } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
@@ -87,9 +86,9 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
     movable: [...board.boxes.keys()],
     links: underArrows(links, focus),
     cards,
-    labels: [...drawTree(tree, nodes, input, grid), ...walls.drawLabels(), ...drawDashKey(input, focus, occupied)],
+    labels: [...drawTree(tree, nodes, input, grid), ...walls.drawLabels()],
     focus,
-    flights: drawFlights(input, wayOf, occupied),
+    flights: drawFlights(input, focus, wayOf, occupied),
   };
 }
 

@@ -10,7 +10,7 @@ import type { Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { describeFault } from '../../../story/faults/fault-label.ts';
 import { originOf } from '../../../story/origin.ts';
-import { wordsOfArrow } from '../elements/focus.ts';
+import { wordsOfArrow } from '../input/focus-arrows.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import { outagesOf } from './parts.ts';
 

@@ -1,6 +1,6 @@
 /** Messages that wait at a paused process. The trace tells only when they are read, so their arrows end there. */
 
-import { waitingMessage } from '#strings/timeline-labels.ts';
+import { waitingMessage } from '#strings/scene.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { AnnotationInput } from '../labels/annotation-input.ts';
 import { spanAt } from '../lanes/lane-spans.ts';

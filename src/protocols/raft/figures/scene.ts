@@ -98,7 +98,7 @@ function skipsLog({ reads = 'log' }: { readonly reads?: unknown }): boolean {
 }
 
 function asClient(card: Card): Card {
-  return { ...withPlainResult(card), role: card.tone === 'fault' ? card.role : strings.client };
+  return { ...withPlainResult(card), role: card.role || strings.client };
 }
 
 /** A membership change or a transfer answers `true`. An abridged list of servers is left out. */

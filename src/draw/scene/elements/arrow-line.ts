@@ -1,0 +1,104 @@
+/** The line of a message's arrow, in one code for every form: its colour, its width, its dashes and its end. */
+
+import type { Point } from '../../../core/base/geometry.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import { type Color, hueNamedIn } from '../../colors.ts';
+import { line, type Shape } from '../../shapes.ts';
+import { pointOn, type Track, trackThrough, upTo } from '../../track.ts';
+import type { FocusArrow } from '../input/focus-arrows.ts';
+import { drawArrow, drawCross, headRoom } from './arrow.ts';
+
+export interface RoutedArrow extends FocusArrow {
+  /** From the sender's edge to the receiver's. */
+  readonly points: readonly Point[];
+  /** On the timeline, whose arrows have no `message`. */
+  readonly send?: EventId;
+  /** The points end where the message is lost, or will arrive. */
+  readonly endsAtFate?: boolean;
+  /** It is dashed whatever its fate, because that is still to come. */
+  readonly isDashed?: boolean;
+  /** Defaults to a colour chosen by the arrow's fate, tone and weight. */
+  readonly color?: Color | undefined;
+}
+
+/** Stroke widths at font size 14. */
+export const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
+const PAST_WIDTHS = { key: 2.4, chain: 1.5, sibling: 1 };
+/** A message that has just been sent is drawn this far along its way, so that its arrow can be seen. */
+export const HEAD_START = 0.35;
+/** The part of its way that a message has not travelled. */
+const REST = { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 };
+/** The same for a message that still travels, whose receiver must be plain to see. */
+const AHEAD = { strokeWidth: 1.8, dash: '1 4', opacity: 0.6 };
+/** The share of its way that a lost or overdue message is drawn. */
+const PART_WAY = 0.7;
+/** The head of a message that travels towards a wall stays this far from it. */
+const WALL_GAP = 8;
+export const CROSS = 6;
+const SMALL_CROSS = 4.5;
+
+export function colorOf({ color, fate, weight, tone, words, mark, isUntold }: RoutedArrow): Color {
+  if (mark !== undefined) return 'fault';
+  if (fate === 'lost' || fate === 'missing' || fate === 'silent') return color ?? 'fault';
+  const named = weight === 'sibling' ? undefined : hueNamedIn(words);
+  if (named !== undefined) return named;
+  if (tone !== undefined) return color ?? (tone === 'settled' ? 'role-leading' : 'fault');
+  return color ?? (weight === 'sibling' || isUntold ? 'muted' : 'accent');
+}
+
+export function isStopped({ fate, message }: FocusArrow): boolean {
+  return fate === 'lost' || message?.blockedAt !== undefined;
+}
+
+/** A message that still travels towards a wall needs no cross: its way ends there. */
+export function hasCross(arrow: RoutedArrow): boolean {
+  if (arrow.progress !== undefined && arrow.endsAtFate) return false;
+  return isStopped(arrow) || arrow.fate === 'crashed';
+}
+
+/** The fraction of its path that the message travels. */
+export function endOf(arrow: RoutedArrow, track: Track): number {
+  if (arrow.fate === 'crashed') return Math.max(0.5, 1 - (2 * CROSS) / track.length);
+  return !arrow.endsAtFate && (isStopped(arrow) || arrow.fate === 'missing') ? PART_WAY : 1;
+}
+
+/** The share of its arrow at which a message with this progress is drawn. */
+export function reachedShare(progress: number): number {
+  return HEAD_START + (1 - HEAD_START) * progress;
+}
+
+/** Solid has ended. Dashed is on its way, and has come as far as its head. */
+export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
+  const { fate, weight, progress, isPast } = arrow;
+  const track = trackThrough(arrow.points);
+  const end = endOf(arrow, track);
+  const color = colorOf(arrow);
+  const isFaint = weight === 'sibling' && progress === undefined;
+  const strokeWidth =
+    (isPast ? PAST_WIDTHS : WIDTHS)[fate === 'silent' || (weight === 'sibling' && !isFaint) ? 'chain' : weight] * unit;
+  const gap = Math.round(strokeWidth + 3);
+  const hasEnded = fate === 'arrived' || fate === 'lost' || fate === 'crashed';
+  const dash = hasEnded && !arrow.isDashed ? undefined : `${fate === 'silent' ? 1 : gap + 2} ${gap}`;
+  const paint = { strokeWidth, dash, opacity: isFaint ? 0.75 : 1 };
+  const cross = hasCross(arrow)
+    ? [drawCross(pointOn(track, end), (weight === 'sibling' ? SMALL_CROSS : CROSS) * unit)]
+    : [];
+  if (progress !== undefined) {
+    const share = Math.max(end * reachedShare(progress), (2 * headRoom(strokeWidth)) / track.length);
+    const rest = isStopped(arrow)
+      ? [line(track.points, { ...AHEAD, stroke: color })]
+      : drawArrow(track.points, color, AHEAD);
+    const part = upTo(
+      track,
+      Math.min(share, isStopped(arrow) ? end - Math.min(end / 2, WALL_GAP / track.length) : end),
+    );
+    const travelled = drawArrow(part, color, paint);
+    // Close to a wall there is no room for a head.
+    return [...rest, ...cross, ...(travelled.length > 0 ? travelled : [line(part, { ...paint, stroke: color })])];
+  }
+  const way = upTo(track, end);
+  const rest = end < 1 && fate !== 'crashed' ? drawArrow(track.points, color, REST) : [];
+  // A message that was never sent has no arrowhead, to distinguish it from a real one.
+  const hasHead = cross.length === 0 && fate !== 'silent';
+  return [...rest, ...(hasHead ? drawArrow(way, color, paint) : [line(way, { ...paint, stroke: color })]), ...cross];
+}

@@ -1,0 +1,75 @@
+/** Adds an arrow for each message that is on its way, so that the narrator's choice hides none. */
+
+import { group, sum } from 'd3';
+import * as strings from '#strings/scene.ts';
+import type { Flight } from '../../../core/sim/world.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
+import { marksOfHits } from '../../../story/moments/fault-messages.ts';
+import { foldedFlights, progressAt, type Shown, unreadIn } from './flights.ts';
+import { type FocusArrow, wordsOfArrow } from './focus-arrows.ts';
+import { messageUnderWay } from './messages.ts';
+import { areEndsShown, isAtRest, type SceneInput } from './scene-input.ts';
+
+/** With more busy directions, labels could not be told apart, and the messages are drawn as dots. */
+const MAX_ARROWS = 20;
+/** More messages on one arrow are counted instead of named. */
+const MAX_NAMED = 2;
+
+/** Phases and charts draw every message at its own time, so they get no further arrows. */
+export function withTravelling(input: SceneInput): SceneInput {
+  const { world, content, hidesNotes } = input;
+  const hasOwnArrows = !world.isHeld && (content.scene.phases ?? content.scene.plots) !== undefined;
+  // A lesson may ask for the very message that has just been sent.
+  const added = hasOwnArrows || (hidesNotes && isAtRest(input)) ? [] : untoldArrows(input);
+  const focus = [...input.focus, ...added].map((arrow) =>
+    arrow.fate === 'under way' && arrow.message ? { ...arrow, progress: progressAt(arrow.message, world.at) } : arrow,
+  );
+  return { ...input, focus };
+}
+
+/** One arrow for each direction of a link. It belongs to the oldest message, and its label tells all of them. */
+function untoldArrows(input: SceneInput): readonly FocusArrow[] {
+  const { run, world, content, moment, upcoming = [] } = input;
+  const all = [
+    ...foldedFlights(world.flights, [...world.undelivered, ...unreadIn(world)]),
+    ...upcoming.map((flight) => ({ flight, behind: 0 })),
+  ].filter(({ flight }) => flight.waitsAt !== 'link' && !isRoutineFlight(input, flight) && isUntold(input, flight));
+  const links = group(all, ({ flight }) => `${flight.from} ${flight.to}`);
+  if (links.size === 0 || links.size > MAX_ARROWS) return [];
+  const marks = marksOfHits({ ...run, trace: run.trace.prefix(world.events) }, moment ?? {});
+  const arrowOf = ({ flight }: Shown): FocusArrow => {
+    const message = messageUnderWay(run, content.named, flight);
+    const { from, to, send, fate, waitsAt } = message;
+    const words = waitsAt ? strings.waitingMessage(message.words) : message.words;
+    return { from, to, words, fate, message, weight: 'chain', step: undefined, mark: marks.get(send), isUntold: true };
+  };
+  return [...links.values()].flatMap((onLink) => {
+    const [oldest, ...later] = onLink.toSorted((a, b) => a.flight.send - b.flight.send);
+    if (oldest === undefined) return [];
+    const sent = [oldest, ...later.filter(({ flight }) => flight.sentAt <= world.at)];
+    const count = sum(sent, ({ behind }) => behind + 1);
+    if (count === 1) return { ...arrowOf(oldest), isUpcoming: oldest.flight.sentAt > world.at };
+    return { ...arrowOf(oldest), mark: undefined, count, words: wordsOfAll(sent.map(arrowOf), count) };
+  });
+}
+
+function wordsOfAll(arrows: readonly FocusArrow[], count: number): string {
+  const [first = '', ...others] = new Set(arrows.map(wordsOfArrow));
+  if (others.length === 0 && arrows.length === count) return strings.repeated(first, count);
+  if (arrows.every(({ message }) => message?.waitsAt)) return strings.messagesWait(count);
+  return count <= MAX_NAMED ? [first, ...others].join(', ') : strings.messageCount(count);
+}
+
+export function isRoutineFlight({ run }: SceneInput, { type, payload }: Flight): boolean {
+  return run.protocol.isRoutine?.(type, payload) === true;
+}
+
+/** It has no arrow yet, and no author has hidden it. */
+export function isUntold(input: SceneInput, flight: Flight): boolean {
+  return (
+    flight.from !== flight.to &&
+    areEndsShown(input, flight) &&
+    !visibilityIn(input.moment).hidden.includes(flight.send) &&
+    !input.focus.some(({ message }) => message?.send === flight.send && message.copy === flight.copy)
+  );
+}
