@@ -67,7 +67,7 @@ test('the marked moments become a lesson, which takes more marks and is presente
   await expect(sentence(page)).toContainText('S4 crashes');
   await sentence(page).getByRole('button').click();
   await page.getByLabel('Note', { exact: true }).fill('Gone');
-  await page.getByRole('button', { name: 'Done' }).click();
+  await page.getByRole('button', { name: 'Done', exact: true }).click();
   await tool(page, 'Present');
   const wall = page.getByRole('main', { name: 'Presentation' });
   await expect(wall).toContainText('1 / 2');

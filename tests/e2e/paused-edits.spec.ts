@@ -11,7 +11,8 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
   const at = await time(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   // The figure picks the nearest line itself, whichever element is on top.
-  const pressArrowTo = (follower: string) => page.locator(`[data-key^="S4-${follower}."]`).click({ force: true });
+  const pressArrowTo = (follower: string) =>
+    page.locator(`[data-key^="S4-${follower}."][aria-label*="append"]`).click({ force: true });
   const expectPlayBelow = async (cover: Locator) => {
     const { y, height } = await cover.boundingBox();
     await expect(button('Play')).toBeInViewport({ ratio: 1 });
