@@ -46,7 +46,7 @@ const measurementsOf = memoize(
   ({ scenario }) => [sourceOf(scenario)],
 );
 
-export function cachedNeeds(formOf: FormOf, run: Simulation, figure?: string): SpaceNeeds | undefined {
+function cachedNeeds(formOf: FormOf, run: Simulation, figure?: string): SpaceNeeds | undefined {
   return measurementsOf(run).find(
     (one) => one.figure === figure && one.formOf === formOf && one.protocol === run.protocol,
   )?.needs;
@@ -132,9 +132,8 @@ function* scan(
   return withTimers(mergeNeeds(needs, { ...NO_NEEDS, pairs, focuses }), notableTimers(timers));
 }
 
-export function* runToMeasure(given: Simulation, maxEvents = MAX_EVENTS): Pieces<Simulation> {
-  const isShort = ({ status, trace }: Simulation) =>
-    status === 'running' && trace.length < Math.min(maxEvents, MAX_EVENTS);
+function* runToMeasure(given: Simulation): Pieces<Simulation> {
+  const isShort = ({ status, trace }: Simulation) => status === 'running' && trace.length < MAX_EVENTS;
   let simulation = furthestOf(given);
   while (isShort(simulation)) {
     yield;

@@ -6,12 +6,12 @@ import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { World } from '../core/sim/world.ts';
 import { formOf } from '../draw/scene/forms.ts';
 import { type SceneInput, sceneInputOf } from '../draw/scene/input/scene-input.ts';
-import { withUneditedLayout } from '../draw/scene/needs/measured-scene.ts';
+import { inRoom } from '../draw/scene/needs/measured-scene.ts';
 import type { SpaceNeeds } from '../draw/scene/needs/space-needs.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { measureWith } from './measure-scene.ts';
 import { shownMoment } from './moment-at.ts';
-import { tellRun } from './tell-run.ts';
+import { roomOf } from './room.ts';
 
 /** The needs of the run by itself, for a picture whose places need not be the page's. */
 export function measureScene(run: Simulation, figure?: string): Pieces<SpaceNeeds> {
@@ -20,9 +20,7 @@ export function measureScene(run: Simulation, figure?: string): Pieces<SpaceNeed
 
 /** The needs with which the page draws the run. */
 export function* pageNeeds(run: Simulation, id?: string): Pieces<SpaceNeeds> {
-  const own = yield* measureScene(run, id);
-  const { figure } = yield* tellRun(run, { figure: { id, formOf } });
-  return withUneditedLayout(own, figure?.unedited);
+  return inRoom(yield* measureScene(run, id), roomOf(formOf, run, id));
 }
 
 /** `moment` is drawn instead of the one that the player would show. */

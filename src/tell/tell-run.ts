@@ -1,4 +1,4 @@
-/** Tells a run: all that the page, the commands and a site say and draw about it, beyond its trace. */
+/** Tells a run: all that the page, the commands and a site say about it, beyond its trace. */
 
 import { memoizePieces } from '../core/base/memoize.ts';
 import type { Pieces } from '../core/base/pieces.ts';
@@ -9,7 +9,6 @@ import { keepRun } from '../story/extra-run.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { allMoments, type Chapter, chapterAt } from '../story/moments/moments.ts';
 import { findOutcome, type Outcome } from '../story/outcome/outcome.ts';
-import { type FigureWanted, type ToldFigure, tellFigure } from './tell-figure.ts';
 
 /** Plain data. It has the parts that were wanted. Its texts name processes by id. */
 export interface ToldRun {
@@ -19,7 +18,6 @@ export interface ToldRun {
   /** Of all chapters. The outcome is the last. */
   readonly moments?: readonly Moment[] | undefined;
   readonly answer?: Answer | undefined;
-  readonly figure?: ToldFigure | undefined;
 }
 
 export interface Wanted {
@@ -28,7 +26,6 @@ export interface Wanted {
   readonly chapterAt?: TrueTime | undefined;
   readonly moments?: boolean | undefined;
   readonly answer?: AnswerWanted | undefined;
-  readonly figure?: FigureWanted | undefined;
 }
 
 interface AnswerWanted {
@@ -54,7 +51,6 @@ export function* tellRun(
   };
   // Its edits are compared with it.
   keepRun(run);
-  if (wanted.figure) yield* tellFigure(run, wanted.figure, (figure) => add({ figure }));
   if (wanted.outcome) add({ outcome: yield* findOutcome(run) });
   if (wanted.chapterAt !== undefined) add({ chapter: yield* chapterAt(run, wanted.chapterAt) });
   if (wanted.moments) add({ moments: yield* allMoments(run) });

@@ -10,7 +10,8 @@ import { formOf } from '../../src/draw/scene/forms.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';
 import { shownMoment } from '../../src/tell/moment-at.ts';
-import { tellRun } from '../../src/tell/tell-run.ts';
+import { roomOf } from '../../src/tell/room.ts';
+import { measureScene } from '../../src/tell/still-scene.ts';
 import { StillDiagram } from '../../src/views/diagram/still-diagram.tsx';
 import { SceneView } from '../../src/views/scene/scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';
@@ -35,7 +36,7 @@ async function markupOf(simulation: Simulation, figure: string, at: number): Pro
   const world = worldAt(simulation, at);
   const props = { simulation, trace, scenario, protocol, world, selection: undefined, reducedMotion: true, ...actions };
   if (isScene(protocol, figure)) {
-    const measured = atOnce(tellRun(simulation, { figure: { id: figure, formOf } })).figure;
+    const measured = { room: roomOf(formOf, simulation, figure), own: atOnce(measureScene(simulation, figure)) };
     const moment = atOnce(shownMoment(simulation, at));
     return render(<SceneView {...props} {...{ figure, formOf, measured, moment }} />);
   }

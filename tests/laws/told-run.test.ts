@@ -8,6 +8,7 @@ import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
 import { makeRoom, sessionPlayer } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session/session.ts';
+import { measureDetail } from '../../src/tell/measure-scene.ts';
 import { tellRun } from '../../src/tell/tell-run.ts';
 import { lastClick } from '../support/clicked-runs.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
@@ -20,7 +21,7 @@ function clicked({ before, run }, protocol = before.protocol) {
   const session = createSession(before.scenario, protocol);
   const player = sessionPlayer(session);
   const settle = () => {
-    const figure = tellRun(session.getState().simulation, { figure: { id: undefined, formOf } });
+    const figure = measureDetail(formOf, session.getState().simulation);
     while (player.needsComputing()) {
       player.compute(5);
       figure.next();

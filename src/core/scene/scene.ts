@@ -69,7 +69,7 @@ export interface CirclePoint {
 export interface Crowd {
   /** The first row of each server, a value, is written inside its disc. */
   readonly badge?: boolean | undefined;
-  /** The first state shows every row, so the ring is laid out from it, before the run is computed. */
+  /** The first state shows every row, so the ring is laid out from it, and the protocol keeps no room for it. */
   readonly steady?: boolean | undefined;
   /** Names the cells' subscripts, such as `term`. Each server's last row is then a log, in a table beside the ring. */
   readonly subscript?: string | undefined;

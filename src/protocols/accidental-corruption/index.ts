@@ -3,6 +3,7 @@
 import { timeText } from '../../core/base/words.ts';
 import { asMs, processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import rooms from './accidental-corruption.rooms?raw';
 import { accidents, behaviours, lie } from './algorithm/lies.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
@@ -69,5 +70,6 @@ export const accidentalCorruption = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

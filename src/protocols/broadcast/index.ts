@@ -9,6 +9,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/member.ts';
 import { messages, type Named, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
+import rooms from './broadcast.rooms?raw';
 import { causalOrder, deliveredOnce, fifoOrder, heldBack, lostCopy, replyFirst, totalOrder } from './claims/claims.ts';
 import { agreement, validity } from './claims/reliability.ts';
 import { controls } from './controls.ts';
@@ -65,5 +66,6 @@ export const broadcast = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -9,6 +9,7 @@ import { database, initialRows } from './algorithm/database.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, shown, steps } from './algorithm/messages.ts';
 import { options, PAPER } from './algorithm/options.ts';
+import rooms from './cache.rooms?raw';
 import { cacheConverges, noStaleFill, setRefused, staleAfterWrite, staleHit } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { orderChart } from './figures/order-chart.ts';
@@ -88,5 +89,6 @@ export const cache = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

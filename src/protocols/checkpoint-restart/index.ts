@@ -6,6 +6,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { COORDINATOR, cast, options, SOURCE } from './algorithm/options.ts';
+import rooms from './checkpoint-restart.rooms?raw';
 import { noStepSkipped, workLost } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
@@ -53,5 +54,6 @@ export const checkpointRestart = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -9,6 +9,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { checkBits, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
 import type { Stored } from './algorithm/state.ts';
+import rooms from './chord.rooms?raw';
 import { oneRing, rightOwner, ringHeals, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
@@ -75,5 +76,6 @@ export const chord = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -8,6 +8,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { lineSwitch } from './algorithm/switch.ts';
+import rooms from './circuit-switching.rooms?raw';
 import { overflow, reservedShare } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { lineChart } from './figures/chart.ts';
@@ -61,5 +62,6 @@ export const circuitSwitching = defineProtocol({
   scene,
   figures: [{ id: 'line', title: 'Line and delay', scene: lineChart }, 'scene'],
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -119,7 +119,18 @@ const NAMES = {
 
 type Words = Pick<
   ProtocolSpec,
-  'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'controls' | 'runs' | 'tell' | 'outcome'
+  | 'id'
+  | 'title'
+  | 'source'
+  | 'summary'
+  | 'figures'
+  | 'listing'
+  | 'flaws'
+  | 'controls'
+  | 'runs'
+  | 'rooms'
+  | 'tell'
+  | 'outcome'
 >;
 type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds' | 'tolerance'>;
 

@@ -7,6 +7,7 @@ import { CLIENT, messages, SERVER, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { exhausted, ownResponse } from './claims/claims.ts';
+import rooms from './connection-pool.rooms?raw';
 import { controls } from './controls.ts';
 import { socketsChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
@@ -62,5 +63,6 @@ export const connectionPool = defineProtocol({
   scene,
   figures: [{ id: 'sockets', title: 'Sockets', scene: socketsChart }, 'scene'],
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

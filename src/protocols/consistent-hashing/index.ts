@@ -10,6 +10,7 @@ import { isController, options } from './algorithm/options.ts';
 import { percentOf, positionsOf } from './algorithm/placement.ts';
 import { entriesOf, server } from './algorithm/server.ts';
 import { nothingLost, oneOwner, situations } from './claims/claims.ts';
+import rooms from './consistent-hashing.rooms?raw';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -106,5 +107,6 @@ export const consistentHashing = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -21,6 +21,7 @@ import {
 } from './claims/claims.ts';
 import { keptUpdates } from './claims/kept-updates.ts';
 import { controls } from './controls.ts';
+import rooms from './crdt.rooms?raw';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -95,5 +96,6 @@ export const crdt = defineProtocol({
   sometimes: [heldBack],
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -10,6 +10,7 @@ import { node } from './algorithm/node.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { highestLeads, oneLeader, twoLeaders } from './claims/claims.ts';
 import { controls } from './controls.ts';
+import rooms from './election.rooms?raw';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -73,5 +74,6 @@ export const election = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

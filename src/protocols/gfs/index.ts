@@ -12,6 +12,7 @@ import { isMaster, options, ownOperations, PAPER } from './algorithm/options.ts'
 import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './gfs.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -115,5 +116,6 @@ export const gfs = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -9,6 +9,7 @@ import { allLearn, diesOut, lastOne } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { curveChart, modesChart } from './figures/charts.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './gossip.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -59,5 +60,6 @@ export const gossip: ProtocolDefinition = defineProtocol({
   atEnd: [allLearn],
   sometimes: [lastOne, diesOut],
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

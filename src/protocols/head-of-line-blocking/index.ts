@@ -12,6 +12,7 @@ import { blocked, independentStreams, inOrder, pageLoads, whole } from './claims
 import { controls } from './controls.ts';
 import { waterfallChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './head-of-line-blocking.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -80,5 +81,6 @@ export const headOfLineBlocking = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -12,6 +12,7 @@ import { database, initialData } from './algorithm/store.ts';
 import { deadlocksEnd, noDirtyReads, noLostUpdateOrReadSkew, serializable, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
+import rooms from './isolation.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -94,5 +95,6 @@ export const isolation = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -20,6 +20,7 @@ import {
 } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './kafka.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -126,5 +127,6 @@ export const kafka = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

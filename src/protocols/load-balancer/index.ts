@@ -13,6 +13,7 @@ import { controls } from './controls.ts';
 import { loadChart } from './figures/load-chart.ts';
 import { requestsChart } from './figures/requests-chart.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './load-balancer.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -83,5 +84,6 @@ export const loadBalancer = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -13,6 +13,7 @@ import { jobEnds, oneExecution, sameAsSequential, situations } from './claims/cl
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { taskBars } from './figures/task-bars.ts';
+import rooms from './mapreduce.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -107,5 +108,6 @@ export const mapreduce = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -12,6 +12,7 @@ import { DURABLE } from './algorithm/state.ts';
 import { holesFilled, linearizable, oneValueASlot, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
+import rooms from './multi-paxos.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -84,5 +85,6 @@ export const multiPaxos = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -12,6 +12,7 @@ import { allGetIn, messageLost, oneInside, tie } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { turnsChart } from './figures/turns-chart.ts';
+import rooms from './mutex.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -77,5 +78,6 @@ export const mutex = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

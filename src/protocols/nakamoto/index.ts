@@ -12,6 +12,7 @@ import { shop } from './algorithm/shop.ts';
 import { catchesUp, longestKnown, situations, validChain } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './nakamoto.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -101,5 +102,6 @@ export const nakamoto = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -13,6 +13,7 @@ import { DURABLE } from './algorithm/state.ts';
 import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './primary-backup.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -112,5 +113,6 @@ export const primaryBackup = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -19,6 +19,7 @@ import {
 import { crashDeclared } from './claims/crash-declared.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
+import rooms from './quorum-membership.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -82,6 +83,7 @@ export const quorumMembership = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
 

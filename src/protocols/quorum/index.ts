@@ -14,6 +14,7 @@ import { standIn } from './algorithm/stand-in.ts';
 import { anomalies, linearizable, replicasConverge, seesLastWrite } from './claims/claims.ts';
 import { controls, soleSender } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
+import rooms from './quorum.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -99,5 +100,6 @@ export const quorum = defineProtocol({
   sometimes: anomalies,
   flaws,
   listing,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

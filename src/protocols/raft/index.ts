@@ -23,6 +23,7 @@ import { controls } from './controls.ts';
 import { describeServer, roleOf } from './figures/describe.ts';
 import { logsScene } from './figures/logs-scene.ts';
 import { heldCaption, scene, sceneCaption } from './figures/scene.ts';
+import rooms from './raft.rooms?raw';
 import { waitForBoundVoters } from './story/bound-voters.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -117,5 +118,6 @@ export const raft = defineProtocol({
   sometimes: raftSituations,
   listing: [...listing, ...extensionListing],
   flaws: [...flaws, ...extensionFlaws],
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -8,6 +8,7 @@ import { router } from './algorithm/router.ts';
 import { converges, noCounting, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './routing.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -51,5 +52,6 @@ export const routing = defineProtocol({
   measures,
   scene,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

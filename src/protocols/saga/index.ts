@@ -18,6 +18,7 @@ import {
 import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './saga.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -99,5 +100,6 @@ export const saga = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

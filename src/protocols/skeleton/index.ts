@@ -7,6 +7,7 @@ import { options } from './algorithm/options.ts';
 import { keepsCount, pinger } from './algorithm/pinger.ts';
 import { ownPong, roundsGrow, unanswered } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './skeleton.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
@@ -39,5 +40,6 @@ export const skeleton = defineProtocol({
   measures,
   waitsFor,
   scene,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -11,6 +11,7 @@ import { MAX_DOLLARS, options, SOURCE } from './algorithm/options.ts';
 import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
+import rooms from './snapshot.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -89,5 +90,6 @@ export const snapshot = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -16,6 +16,7 @@ import { nothingBlocked } from './claims/nothing-blocked.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { versionsChart } from './figures/versions-chart.ts';
+import rooms from './spanner.rooms?raw';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -74,6 +75,7 @@ export const spanner = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
 

@@ -16,6 +16,7 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
+import rooms from './swim.rooms?raw';
 
 export const swim = defineProtocol({
   id: 'swim',
@@ -76,6 +77,7 @@ export const swim = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
 

@@ -26,6 +26,7 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { waitsFor, work } from './story/work.ts';
+import rooms from './three-phase-commit.rooms?raw';
 
 export const threePhaseCommit = defineProtocol({
   id: 'three-phase-commit',
@@ -106,5 +107,6 @@ export const threePhaseCommit = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -19,6 +19,7 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
+import rooms from './two-phase-commit.rooms?raw';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',
@@ -106,5 +107,6 @@ export const twoPhaseCommit = defineProtocol({
   listing,
   flaws,
   controls,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

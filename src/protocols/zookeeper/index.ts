@@ -16,6 +16,7 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
+import rooms from './zookeeper.rooms?raw';
 
 export const zookeeper = defineProtocol({
   id: 'zookeeper',
@@ -86,5 +87,6 @@ export const zookeeper = defineProtocol({
   controls,
   listing,
   flaws,
+  rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -125,7 +125,7 @@ export function SceneView(props: SceneViewProps) {
     });
     return plain && editing ? editing.withDropsShown(plain, input.world) : plain;
   }, [input, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
-  const layout = useMemo(() => [needs?.unedited, places.servers.size], [needs?.unedited, places.servers.size]);
+  const layout = useMemo(() => [needs?.room, places.servers.size], [needs?.room, places.servers.size]);
   useGlide(box, props.reducedMotion ? undefined : picture, layout);
   return (
     <section
@@ -134,7 +134,7 @@ export function SceneView(props: SceneViewProps) {
       aria-label={name}
       data-main-stage={isMain}
       data-figure-id={figure ?? 'scene'}
-      aria-busy={needs === undefined || needs.unedited?.isProvisional}
+      aria-busy={needs === undefined}
     >
       {picture && size && (
         <Drawing

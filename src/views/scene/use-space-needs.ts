@@ -2,13 +2,13 @@
 
 import { useMemo, useRef } from 'react';
 import type { SceneInput } from '../../draw/scene/input/scene-input.ts';
-import { type MeasuredScene, withUneditedLayout } from '../../draw/scene/needs/measured-scene.ts';
+import { byHand, expectedNeeds, inRoom, type MeasuredScene } from '../../draw/scene/needs/measured-scene.ts';
 import { grownNeeds, needsFor } from '../../draw/scene/needs/needs-for.ts';
 import type { SpaceNeeds } from '../../draw/scene/needs/space-needs.ts';
 import { withoutKey } from '../../draw/scene/needs/space-needs.ts';
 import type { FormOf } from '../../draw/scene/picture.ts';
 
-/** undefined until there are places. Moves by hand need room for their words and buttons, and have no unedited run. */
+/** undefined until there are places. */
 export function useSpaceNeeds(
   input: SceneInput,
   { formOf, measured, isMain, hasKey = true }: NeedsOptions,
@@ -16,22 +16,23 @@ export function useSpaceNeeds(
   const { isHeld } = input.world;
   const { processes, clients, names } = input.run.scenario;
   const cast = JSON.stringify([input.figure, processes, clients, names, measured === undefined]);
-  const unedited = useMemo(() => withKey(measured?.unedited, hasKey), [measured?.unedited, hasKey]);
+  const room = useMemo(() => withKey(measured?.room, hasKey), [measured?.room, hasKey]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each measurement starts it anew
-  const grown = useMemo<{ needs?: SpaceNeeds }>(() => ({}), [measured?.own, cast]);
-  const own = grownNeeds(formOf, grown.needs ?? measured?.own ?? needsFor(formOf, input.content), input);
+  const grown = useMemo<{ needs?: SpaceNeeds }>(() => ({}), [measured?.own ?? room, cast]);
+  const known = grown.needs ?? measured?.own ?? expectedNeeds(needsFor(formOf, input.content), room);
+  const own = grownNeeds(formOf, known, input);
   grown.needs = own;
   // The first picture waits for the events that its form reads ahead, but a picture that is shown never goes blank.
   // A stopped run never gets those events, so the wait also ends when the run is measured.
   const isReady = useRef(false);
-  const hasPlaces = (unedited ?? measured?.own) !== undefined;
+  const hasPlaces = (room ?? measured?.own) !== undefined;
   isReady.current =
     hasPlaces && (isReady.current || !isMain || hasEventsAhead(formOf, input) || measured?.own !== undefined);
   const isShown = isReady.current;
   return useMemo(() => {
-    if (isHeld) return withKey({ ...own, focuses: [] }, hasKey);
-    return isShown ? withKey(withUneditedLayout(own, unedited), hasKey) : undefined;
-  }, [own, unedited, isHeld, isShown, hasKey]);
+    if (isHeld) return withKey(byHand(own, room), hasKey);
+    return isShown ? withKey(inRoom(own, room), hasKey) : undefined;
+  }, [own, room, isHeld, isShown, hasKey]);
 }
 
 interface NeedsOptions {

@@ -15,7 +15,7 @@ import type { Outcome } from '../../../story/outcome/outcome.ts';
 import { SceneView, type SceneViewProps } from '../../../views/scene/scene-view.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { useGrown } from '../../../views/ui/use-grown.ts';
-import { useToldFigure } from './use-told-figure.ts';
+import { useMeasuredScene } from './use-measured-scene.ts';
 
 export interface RunSceneProps extends Omit<SceneViewProps, 'formOf' | 'measured' | 'moment'> {
   /** Of this run, if it is known. */
@@ -68,11 +68,11 @@ function sceneWith(formOf: FormOf): ComponentType<RunSceneProps> {
 }
 
 function ToldScene(given: RunSceneProps & { readonly formOf: FormOf }) {
-  const measured = useToldFigure(given);
+  const measured = useMeasuredScene(given);
   // At the end of a run, the picture before stays until the outcome is told.
   const isAwaited = isAtEnd(given.simulation, given.world.at) && given.outcome === undefined;
-  const last = useGrown<{ readonly props: typeof given; readonly measured: typeof measured }>((before) =>
-    isAwaited && before?.measured && measured ? before : { props: given, measured: isAwaited ? undefined : measured },
+  const last = useGrown<{ readonly props: typeof given; readonly measured: typeof measured | undefined }>((before) =>
+    isAwaited && before?.measured ? before : { props: given, measured: isAwaited ? undefined : measured },
   );
   const { simulation, world, outcome, moment } = last.props;
   const shown = useMemo(

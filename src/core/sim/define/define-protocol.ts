@@ -105,6 +105,7 @@ export interface ProtocolSpec extends Partial<PassThrough> {
   readonly sometimes?: Situations;
   readonly flaws?: readonly Flaw[];
   readonly runs?: readonly GalleryRun[];
+  readonly rooms?: string;
 }
 
 const MAX_PROCESSES = 16;

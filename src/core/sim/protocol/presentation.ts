@@ -124,6 +124,8 @@ export interface ProtocolPresentation {
   /** A protocol-specific description of an operation's result, e.g. `red won`. */
   outcomeOf?(operation: Operation): string | undefined;
   readonly gallery: readonly GalleryRun[];
+  /** The text of its `.rooms` file, which `npm run rooms` writes. Without one, scenes are laid out for their first state. */
+  readonly rooms?: string;
 }
 
 /** Either the role that one process should have at a time, or the step that announces each epoch, with its words. */
@@ -165,6 +167,8 @@ export interface RunSoFar {
   readonly trace: Trace;
   /** A figure that shows only a part of the logs should include the end of this process's log. */
   readonly about?: string | undefined;
+  /** For a scene: the faults of the gallery run. No edit changes them, so the order of lanes may depend on them. */
+  readonly preparedFaults?: Scenario['faults'] | undefined;
 }
 
 export interface EndedRun extends RunSoFar {

@@ -42,7 +42,7 @@ export interface PlacedCard {
   readonly box: Box;
   /** The space reserved for the card over the whole run. Routes end at its edge. */
   readonly reserved: Box;
-  /** The card and its note in the unedited run. */
+  /** The card and its note in the room. */
   readonly assigned?: Box;
 }
 

@@ -75,7 +75,7 @@ export function assignBoxes(
   return boxes;
 }
 
-/** The unedited run lacks it, or it is idle only there. */
+/** The room lacks it, or it is idle only there. */
 function isNew(id: ProcessId, needs: SpaceNeeds): boolean {
   const [before, now] = [layoutNeeds(needs), needs].map(({ cards }) => cards.get(id));
   return before === undefined || (now?.isRelevant === true && (!before.isRelevant || before.isActive !== now.isActive));

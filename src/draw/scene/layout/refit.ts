@@ -1,4 +1,4 @@
-/** Fits a run's cards into the arrangement of its unedited run. */
+/** Fits a run's cards into the arrangement of its room. */
 
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boxAt, distanceToBox, padded } from '../../../core/base/geometry.ts';
@@ -19,19 +19,19 @@ import { assignBoxes, grownBox, othersThan, type ProcessBoxes } from './process-
 const NEW_CARD = { width: 130, height: 57 };
 const NEW_NAME = { width: 76, height: 30 };
 
-export function refit(unedited: CardArrangement, needs: SpaceNeeds, places: Places): Arrangement {
-  const { frame, circle } = unedited;
-  const laidOut = new Map([...unedited.cards].map(([id, { box, size }]) => [id, { ...box, ...wholeSize(size) }]));
+export function refit(base: CardArrangement, needs: SpaceNeeds, places: Places): Arrangement {
+  const { frame, circle } = base;
+  const laidOut = new Map([...base.cards].map(([id, { box, size }]) => [id, { ...box, ...wholeSize(size) }]));
   const fixed = circle ? [boxAt(circle, { width: 2 * circle.radius, height: 2 * circle.radius })] : [];
-  const links = [...unedited.routes.values()].map(({ waypoints }) => waypoints);
+  const links = [...base.routes.values()].map(({ waypoints }) => waypoints);
   const boxes = new Map(
     assignBoxes(laidOut, needs, places, { frame, fixed, links, sizesOf: () => [NEW_CARD, NEW_NAME] }),
   );
   const cards = new Map<ProcessId, PlacedCard>();
   for (const [id, assigned] of boxes) {
     const others = [...othersThan(id, boxes), ...fixed];
-    const { size, reserved } = grownCard(id, { unedited, needs, assigned, others });
-    const old = unedited.cards.get(id);
+    const { size, reserved } = grownCard(id, { base, needs, assigned, others });
+    const old = base.cards.get(id);
     const isKept = old !== undefined && assigned === laidOut.get(id) && isSame(wholeSize(size), wholeSize(old.size));
     const place = isKept ? old : { reserved, box: reserved };
     if (!isKept) boxes.set(id, reserved);
@@ -39,16 +39,21 @@ export function refit(unedited: CardArrangement, needs: SpaceNeeds, places: Plac
   }
   const isChanged = (id: ProcessId) => boxes.get(id) !== laidOut.get(id);
   const pairs = new Map([...needs.pairs].filter(([, { a, b }]) => cards.has(a) && cards.has(b)));
-  const fitted = { ...unedited, cards, needs: { ...needs, pairs } };
+  const fitted = { ...base, cards, needs: { ...needs, pairs } };
   if (circle) return { ...fitted, ...aroundCircle(circle, fitted.needs, boxes, isChanged) };
-  const hasSameCards = cards.size === unedited.cards.size && ![...boxes.keys()].some(isChanged);
-  if (hasSameCards && [...pairs.keys()].every((key) => unedited.routes.has(key))) return fitted;
-  const reroute = (some: readonly PairNeeds[]) => refitRoutes(some, { unedited, boxes, places });
+  const hasSameCards = cards.size === base.cards.size && ![...boxes.keys()].some(isChanged);
+  if (hasSameCards && [...pairs.keys()].every((key) => base.routes.has(key)))
+    return { ...fitted, routes: new Map([...base.routes].filter(([key]) => pairs.has(key))) };
+  const reroute = (some: readonly PairNeeds[]) => refitRoutes(some, { base, boxes, places });
   return { ...fitted, reroute, routes: reroute([...pairs.values()]) };
 }
 
+export function showsAllRows({ cards, needs }: Arrangement): boolean {
+  return [...needs.cards].every(([id, { rows }]) => cards.get(id)?.size.rows.length === rows.length);
+}
+
 interface GrowOptions {
-  readonly unedited: CardArrangement;
+  readonly base: CardArrangement;
   readonly needs: SpaceNeeds;
   readonly assigned: Box;
   /** The card must stay clear of these. */
@@ -58,13 +63,13 @@ interface GrowOptions {
 /** The best size for which there is space around the card's box, and the box at that size. */
 function grownCard(
   id: ProcessId,
-  { unedited, needs, assigned, others }: GrowOptions,
+  { base, needs, assigned, others }: GrowOptions,
 ): Pick<PlacedCard, 'size' | 'reserved'> {
-  const old = unedited.cards.get(id)?.size;
+  const old = base.cards.get(id)?.size;
   const cardNeeds = present(needs.cards.get(id), 'card');
   const isAsBefore = old !== undefined && cardNeeds === layoutNeeds(needs).cards.get(id);
-  const sizes = isAsBefore ? [] : sizesFor(cardNeeds, assigned, old, unedited.detail);
-  const boxFor = (size: CardSize) => grownBox(assigned, wholeSize(size), others, unedited.frame, mayRise(size, old));
+  const sizes = isAsBefore ? [] : sizesFor(cardNeeds, assigned, old, base.detail);
+  const boxFor = (size: CardSize) => grownBox(assigned, wholeSize(size), others, base.frame, mayRise(size, old));
   const size = sizes.find(boxFor) ?? old ?? nameSize(cardNeeds, assigned.width);
   return { size, reserved: boxFor(size) ?? assigned };
 }
@@ -75,23 +80,20 @@ function mayRise({ rows, noteHeight }: CardSize, old: CardSize | undefined): boo
 }
 
 interface RouteOptions {
-  readonly unedited: CardArrangement;
+  readonly base: CardArrangement;
   readonly boxes: ProcessBoxes;
   readonly places: Places;
 }
 
 /** A link keeps its route, unless one of its ends was dragged or a card is now in the way. */
-function refitRoutes(
-  pairs: readonly PairNeeds[],
-  { unedited, boxes, places }: RouteOptions,
-): ReadonlyMap<string, Route> {
-  const usual = unedited.reroute?.(pairs) ?? unedited.routes;
+function refitRoutes(pairs: readonly PairNeeds[], { base, boxes, places }: RouteOptions): ReadonlyMap<string, Route> {
+  const usual = base.reroute?.(pairs) ?? base.routes;
   const routes = new Map<string, Route>();
   for (const pair of pairs) {
     const key = pairKey(pair.a, pair.b);
     const old = places.chosen.has(pair.a) || places.chosen.has(pair.b) ? undefined : usual.get(key);
     const kept = old && trimmed(old, boxes);
-    const route = kept && isPassable(kept, boxes, unedited.frame) ? kept : freeRoute(pair, boxes, unedited.frame);
+    const route = kept && isPassable(kept, boxes, base.frame) ? kept : freeRoute(pair, boxes, base.frame);
     if (route) routes.set(key, route);
   }
   return routes;

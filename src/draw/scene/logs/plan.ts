@@ -96,7 +96,7 @@ export function bandHeight(largest: Largest<LogsMeasures>, ids: readonly Process
   return Math.max(MIN_BAND_HEIGHT, ...ids.map((id) => largest(`cardHeight ${id}`))) + PADDING;
 }
 
-function arrowLabelsWidth(arrows: readonly FocusArrow[]): number {
+export function arrowLabelsWidth(arrows: readonly FocusArrow[]): number {
   const widths = arrows
     .map(wordsOfArrow)
     .flatMap((words) =>

@@ -1,4 +1,4 @@
-/** Fits a run's logs and cards into the layout of its unedited run. */
+/** Fits a run's logs and cards into the layout of its room. */
 
 import { centreOf, clamp } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
@@ -19,15 +19,15 @@ const NEW_CARDS = [
 /** The share of a row that its head, or its tail, can grow to. */
 const WIDEST_PART = 0.3;
 
-export function refitLogs(unedited: LogsLayout, needs: SpaceNeeds, places: Places): LogsLayout {
-  if (needs.unedited === undefined && places.chosen.size === 0) return unedited;
-  const { frame, block, rulerY } = unedited;
-  const rowOf = (id: ProcessId | undefined) => unedited.boxes.get(id ?? '') ?? block;
-  const logs = orderedRows(unedited.logs, (id) => centreOf(rowOf(id)).y, places, frame);
-  const laidOut = new Map([...unedited.boxes, ...logs.map((id, index) => [id, rowOf(unedited.logs[index])] as const)]);
+export function refitLogs(base: LogsLayout, needs: SpaceNeeds, places: Places): LogsLayout {
+  if (needs.room === undefined && places.chosen.size === 0) return base;
+  const { frame, block, rulerY } = base;
+  const rowOf = (id: ProcessId | undefined) => base.boxes.get(id ?? '') ?? block;
+  const logs = orderedRows(base.logs, (id) => centreOf(rowOf(id)).y, places, frame);
+  const laidOut = new Map([...base.boxes, ...logs.map((id, index) => [id, rowOf(base.logs[index])] as const)]);
   const chosen = new Map([...places.chosen].filter(([id]) => !logs.includes(id)));
   // The ruler's title stands before its first number.
-  const beforeRuler = unedited.headWidth - textWidth(needs.scene.logs?.ruler ?? '', FONTS.label);
+  const beforeRuler = base.headWidth - textWidth(needs.scene.logs?.ruler ?? '', FONTS.label);
   const ruler = {
     ...block,
     x: block.x + beforeRuler,
@@ -35,7 +35,7 @@ export function refitLogs(unedited: LogsLayout, needs: SpaceNeeds, places: Place
     width: block.width - beforeRuler,
     height: LABEL_HEIGHT,
   };
-  const links = [...layoutNeeds(needs).pairs.values()].map(({ a, b }) => routeOf(unedited, { from: a, to: b }) ?? []);
+  const links = [...layoutNeeds(needs).pairs.values()].map(({ a, b }) => routeOf(base, { from: a, to: b }) ?? []);
   const boxes = new Map(
     assignBoxes(
       laidOut,
@@ -62,7 +62,7 @@ export function refitLogs(unedited: LogsLayout, needs: SpaceNeeds, places: Place
   }
   const inRow: typeof largest = (name) =>
     name === 'headWidth' || name === 'tailWidth'
-      ? clamp(largest(name), unedited[name], WIDEST_PART * block.width)
+      ? clamp(largest(name), base[name], WIDEST_PART * block.width)
       : largest(name);
-  return { ...unedited, ...rowParts(inRow, rowOf(logs[0])), logs, boxes, loose };
+  return { ...base, ...rowParts(inRow, rowOf(logs[0])), logs, boxes, loose };
 }

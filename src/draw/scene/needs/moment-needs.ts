@@ -56,7 +56,7 @@ export function momentNeeds(formOf: FormOf, whole: SpaceNeeds, input: SceneInput
       return [key, { ...pair, words, hasPointer: pointer !== undefined }] as const;
     });
   return {
-    ...without(whole, 'unedited'),
+    ...without(whole, 'room'),
     scene: { ...withSidesTogether(whole.scene, input), groups: content.scene.groups },
     // Entries that were just removed are still drawn, struck out.
     measures: mergeNeeds(needsFor(formOf, content), needsFor(formOf, before ?? content)).measures,

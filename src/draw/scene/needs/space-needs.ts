@@ -30,23 +30,25 @@ export interface SpaceNeeds {
   readonly keyIcons: readonly KeyIcon[];
   /** It holds the needs of a single picture, and not those of a run. */
   readonly isOfOneMoment?: true;
-  /** An estimate that a measurement will replace. */
-  readonly isProvisional?: true;
-  /** The needs that decide places and scale, if they are others (`unedited-run.ts`). */
-  readonly unedited?: SpaceNeeds;
+  /** Moves are made by hand, so each row must be shown: some are buttons. */
+  readonly isByHand?: true;
+  /** Its links may never be used. They keep space free, and are not drawn. */
+  readonly isGuess?: boolean;
+  /** The needs that decide places and scale, if they are others (`src/tell/room.ts`). */
+  readonly room?: SpaceNeeds;
 }
 
 export function layoutNeeds(needs: SpaceNeeds): SpaceNeeds {
-  return needs.unedited ?? needs;
+  return needs.room ?? needs;
 }
 
-/** Unedited needs without a key stay the same object, so that nothing glides. */
+/** A room without a key stays the same object, so that nothing glides. */
 export function withoutKey(needs: SpaceNeeds): SpaceNeeds {
-  const { unedited } = needs;
+  const { room } = needs;
   return {
     ...needs,
     keyIcons: [],
-    ...(unedited && unedited.keyIcons.length > 0 && { unedited: withoutKey(unedited) }),
+    ...(room && room.keyIcons.length > 0 && { room: withoutKey(room) }),
   };
 }
 

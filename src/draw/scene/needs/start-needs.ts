@@ -1,24 +1,45 @@
-/** Estimates a scene's space requirements from its first state, so that it can be drawn before the run is computed. */
+/** Estimates a scene's space requirements from its first state, where no room is kept for it. */
 
 import type { Content } from '../input/content.ts';
+import type { LogsMeasures } from '../logs/measure.ts';
 import type { FormOf } from '../picture.ts';
+import type { TreeMeasures } from '../tree/layout.ts';
 import { needsFor } from './needs-for.ts';
-import { type CardNeeds, type SpaceNeeds, withActive, withEqualCards } from './space-needs.ts';
+import { addPair, type CardNeeds, mergeNeeds, NO_NEEDS, type SpaceNeeds, withEqualCards } from './space-needs.ts';
 
 /** How much wider than at the start a role or a row is expected to get, px. */
 const GROWTH = 14;
+/** The widths that a card keeps for a value, and a link for its words, px. */
+const EXPECTED = { value: 70, words: 70 };
+/** The forms whose first state is empty are expected to grow to these measures. */
+const LOGS = { cellCount: 8, cellWidth: 50 } satisfies Partial<LogsMeasures>;
+const TREE = { columns: 6 } satisfies Partial<TreeMeasures>;
 
 export function startNeeds(formOf: FormOf, start: Content): SpaceNeeds {
-  const clients = start.named.scenario.workload?.map(({ client }) => client) ?? [];
-  const needs = withActive(withEqualCards(needsFor(formOf, start)), clients, true);
-  return { ...needs, cards: new Map([...needs.cards].map(([id, card]) => [id, grown(card)])) };
+  const needs = withEqualCards(needsFor(formOf, start));
+  const { clients, workload = [] } = start.named.scenario;
+  const isSpare = (id: string) => clients.indexOf(id) > 0 && !workload.some(({ client }) => client === id);
+  const hasCards = start.scene.crowd === undefined;
+  const cards = new Map(
+    [...needs.cards].map(([id, card]) => [id, isSpare(id) ? { ...card, isRelevant: false } : grown(card, hasCards)]),
+  );
+  const pairs = new Map(needs.pairs);
+  const servers = hasCards ? [...cards.keys()].filter((id) => !clients.includes(id)) : [];
+  for (const a of servers) for (const b of [...servers, ...clients.slice(0, 1)]) addPair(pairs, a, b, EXPECTED.words);
+  const measures = new Map(Object.entries<number>(start.scene.logs ? LOGS : start.scene.tree ? TREE : {}));
+  return { ...mergeNeeds(needs, { ...NO_NEEDS, measures }), cards, pairs, isGuess: true };
 }
 
-function grown(card: CardNeeds): CardNeeds {
+/** A disc's text has free space around it, but a card's has none. */
+function grown(card: CardNeeds, isCard: boolean): CardNeeds {
   return {
     ...card,
     isActive: true,
+    isRelevant: true,
     role: card.role && card.role + GROWTH,
-    rows: card.rows.map((row) => ({ ...row, hasValue: true, together: row.together + GROWTH })),
+    rows: card.rows.map((row) => {
+      const content = isCard ? Math.max(row.content + GROWTH, EXPECTED.value) : row.content;
+      return { ...row, hasValue: true, content, together: Math.max(row.together + GROWTH, row.label + content) };
+    }),
   };
 }

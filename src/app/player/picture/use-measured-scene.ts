@@ -1,0 +1,52 @@
+/** Finds a scene's room at once, and has the run's own needs measured later. Neither happens during a drag. */
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { sourceOf } from '../../../core/sim/staging/written.ts';
+import type { MeasuredScene } from '../../../draw/scene/needs/measured-scene.ts';
+import type { SpaceNeeds } from '../../../draw/scene/needs/space-needs.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { galleryRunOf } from '../../../story/origin.ts';
+import { measureDetail, measureWith } from '../../../tell/measure-scene.ts';
+import { roomOf } from '../../../tell/room.ts';
+import type { SceneViewProps } from '../../../views/scene/scene-view.tsx';
+
+interface Subject extends Pick<SceneViewProps, 'simulation' | 'world' | 'figure' | 'formOf'> {
+  readonly isDragged?: boolean;
+}
+
+/** After an edit that keeps the processes, the old measurement stays until the new one is known. */
+export function useMeasuredScene({ simulation, world, figure, formOf, isDragged }: Subject): MeasuredScene {
+  const { protocol } = simulation;
+  const { processes, clients, names, title } = simulation.scenario;
+  const cast = JSON.stringify([
+    figure,
+    protocol.id,
+    galleryRunOf(simulation)?.path ?? title,
+    processes,
+    clients,
+    names,
+  ]);
+  const settled = useRef(simulation.scenario);
+  if (!isDragged) settled.current = simulation.scenario;
+  const source = world.isHeld || sourceOf(settled.current);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the room stays the same while the run grows
+  const room = useMemo(() => roomOf(formOf, simulation, figure), [cast, source, protocol]);
+  const [known, setKnown] = useState<{ readonly cast: string; readonly own: SpaceNeeds }>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a measurement reads the whole run, however far it has come
+  useEffect(() => {
+    const controller = new AbortController();
+    const work = (room ? measureDetail : measureWith)(formOf, simulation, figure);
+    schedule(work, { priority: room ? 'idle' : 'urgent', signal: controller.signal }).then(
+      (own) => setKnown({ cast, own }),
+      (error) => controller.signal.aborted || setKnown(() => rethrow(error)),
+    );
+    return () => controller.abort();
+  }, [cast, source, protocol]);
+  const own = known?.cast === cast ? known.own : undefined;
+  return useMemo(() => ({ room, own }), [room, own]);
+}
+
+/** Thrown in an update, it reaches the nearest error boundary. */
+function rethrow(error: unknown): never {
+  throw error;
+}
