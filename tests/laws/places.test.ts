@@ -1,57 +1,74 @@
-/** No fault or request moves or rescales a process, in any scene, and a wrong clock shows at every size. */
+/** After any sequence of presses each server is where it was, in any scene, and a wrong clock shows at every size. */
 
 import { afterAll, describe, expect, it } from 'vitest';
-import { contains, padded } from '../../src/core/base/geometry.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
+import { removeFault } from '../../src/store/edits.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
-import { boxesOf, pageScene, withRandomEdit } from '../support/page-scene.ts';
+import { boxesOf, pageScene, withRandomEdit, withRequest } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { momentTimes, SIZES } from '../support/scenes.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+const CLIENTS = 5;
 
 const isNear = (a, b) => Math.abs(a - b) < 0.5;
 const sceneIn = ({ input }) => input.content.scene;
 const rowCount = ({ cards }) => cards.flatMap(({ rows }) => rows).length;
-const hasLanes = (picture) => Boolean(sceneIn(picture).plots ?? sceneIn(picture).phases);
-const lanesOf = (picture) =>
-  JSON.stringify([sceneIn(picture).phases?.lanes, sceneIn(picture).plots?.map(({ lanes }) => lanes)]);
+
+const widens = ([a, b]) => b && Math.abs(a.x - b.x) <= Math.abs(a.width - b.width) + 0.5;
+const hasTopIn = (inner, outer) => inner.y >= outer.y - 0.5 && inner.y <= outer.y + outer.height;
+const hasForger = ({ input }) => input.run.scenario.faults.some(({ kind }) => kind === 'corrupt');
 
 /** `moved`: the old and the new box of each process that has another one. */
 const EXCEPTIONS = {
   'a box widens in its place, for longer words': (before, after, moved) =>
-    before.scale === after.scale &&
-    moved.every(([a, b]) => b && isNear(a.y, b.y) && Math.abs(a.x - b.x) <= Math.abs(a.width - b.width) + 0.5),
+    before.scale === after.scale && moved.every(([a, b]) => widens([a, b]) && isNear(a.y, b.y)),
   'a card at the bottom grows upwards, for another row': (before, after, moved) =>
     before.scale === after.scale &&
     rowCount(before) !== rowCount(after) &&
-    moved.every(
-      ([a, b]) =>
-        b &&
-        [
-          [a, b],
-          [b, a],
-        ].some(([outer, inner]) => contains(padded(outer, 0.5), { ...inner, height: 0 })),
-    ),
-  'a new client gets a lane or a tile': (before, after) => hasLanes(after) && after.cards.length > before.cards.length,
-  'the protocol chooses its lanes by what happens': (before, after) => lanesOf(before) !== lanesOf(after),
+    moved.every(([a, b]) => widens([a, b]) && (hasTopIn(a, b) || hasTopIn(b, a))),
+  'forged items have no place in the logs of a link, so it has cards for them': (before, after) =>
+    after.input.run.protocol.id === 'links' && hasForger(before) !== hasForger(after),
 };
 
 const counts = {};
 afterAll(() => console.info(counts));
 
-function changeBetween(before, after) {
+/** `ids`: the processes that must stay. */
+function changeBetween(before, after, ids) {
   const boxes = boxesOf(after);
   // A card's note comes and goes below it, so its height does not count.
   const moved = [...boxesOf(before)]
+    // A small picture leaves out a process that is idle in the whole run.
+    .filter(([id]) => ids.includes(id) && (boxes.has(id) || !sceneIn(after).cards?.[id]?.idle))
     .map(([id, box]) => [box, boxes.get(id)])
     .filter(([a, b]) => !b || !['x', 'y', 'width'].every((side) => isNear(a[side], b[side])));
   if (moved.length === 0 && before.scale === after.scale) return 'nothing moves';
   return Object.keys(EXCEPTIONS).find((name) => EXCEPTIONS[name](before, after, moved));
+}
+
+/** The run after each press of one sequence. */
+function* pressesOn(start, pick) {
+  const { protocol } = start;
+  let run = start;
+  if (run.scenario.faults.length > 0) {
+    const edited = normalScenario(removeFault(pick([...run.scenario.faults.keys()]))(run.scenario), protocol);
+    if (edited.ok) run = runToEnd(edited.value, protocol);
+    yield ['a fault less', run];
+  }
+  run = withRandomEdit(run, pick);
+  yield ['an edit', run];
+  while (run.scenario.clients.length < CLIENTS) {
+    const edited = withRequest(run, pick, true);
+    if (edited === undefined || edited.scenario.clients.length === run.scenario.clients.length) return;
+    run = edited;
+    yield [`client ${run.scenario.clients.length}`, run];
+  }
 }
 
 const scenes = labProtocols
@@ -70,16 +87,20 @@ describe.each(scenes)('$id as $figure', ({ id, gallery, figure }) => {
     const ready = galleryRun(`${id}/${path}`);
     for (let count = 0; count < casesPerProtocol(1); count += 1) {
       const run = pick([true, true, false]) ? ready : runToEnd({ ...ready.scenario, title: 'My own' }, ready.protocol);
-      const edited = withRandomEdit(run, pick);
-      const at = pick(momentTimes(edited));
-      for (const size of [SIZES.laptop, SIZES.phone]) {
-        const [before, after] = [run, edited].map((one) => pageScene(one, Math.min(at, one.reached), size, figure));
-        const change = changeBetween(before, after);
-        counts[change] = (counts[change] ?? 0) + 1;
-        expect(
-          change,
-          `${size.width} px, at ${at}: ${JSON.stringify([before, after].map((one) => [...boxesOf(one)]))}`,
-        ).toBeDefined();
+      const at = pick(momentTimes(run));
+      const sizes = [SIZES.laptop, SIZES.phone];
+      const picturesOf = (one) => sizes.map((size) => pageScene(one, Math.min(at, one.reached), size, figure));
+      const first = picturesOf(run);
+      for (const [press, edited] of pressesOn(run, pick)) {
+        // Clients that are new share the place of the old ones.
+        const { processes, clients } = run.scenario;
+        const ids = edited.scenario.clients.length > clients.length ? processes : [...processes, ...clients];
+        for (const [index, after] of picturesOf(edited).entries()) {
+          const change = changeBetween(first[index], after, ids);
+          counts[change] = (counts[change] ?? 0) + 1;
+          const boxes = JSON.stringify([first[index], after].map((one) => [...boxesOf(one)]));
+          expect(change, `${press}, ${sizes[index].width} px, at ${at}: ${boxes}`).toBeDefined();
+        }
       }
     }
   });

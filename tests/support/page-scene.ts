@@ -40,9 +40,14 @@ export function boxesOf({ cards, frame, scale }) {
 
 /** One to three faults, or a request from an old or a new client. */
 export function withRandomEdit(run, pick) {
-  const { protocol } = run;
   const kind = pick(['faults', 'faults', 'request', 'client']);
-  const cast = kind === 'client' && resizingsOf(run.scenario, protocol)[0]?.larger;
+  return (kind !== 'faults' && withRequest(run, pick, kind === 'client')) || withClicks(run, pick);
+}
+
+/** A request of the last client. undefined: the protocol offers none. */
+export function withRequest(run, pick, isNewClient) {
+  const { protocol } = run;
+  const cast = isNewClient && resizingsOf(run.scenario, protocol)[0]?.larger;
   const hasNewClient = cast && cast.clients.length > run.scenario.clients.length;
   const scenario = hasNewClient ? setCast(cast, protocol)(run.scenario) : run.scenario;
   const at = pick(
@@ -52,9 +57,9 @@ export function withRandomEdit(run, pick) {
   );
   const point = { ...run, scenario, at, world: passingWorld(run, at) };
   const client = scenario.clients.at(-1);
-  const operations = kind === 'faults' || client === undefined ? [] : exampleOperations(point, client);
+  const operations = client === undefined ? [] : exampleOperations(point, client);
   const edited =
     operations.length > 0 &&
     normalScenario(requestOffer(point, client, pick(operations).text).edit(scenario), protocol);
-  return edited?.ok ? runToEnd(edited.value, protocol) : withClicks(run, pick);
+  return edited?.ok ? runToEnd(edited.value, protocol) : undefined;
 }

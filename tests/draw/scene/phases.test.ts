@@ -65,7 +65,7 @@ describe('the phases form', () => {
     const run = galleryRun(name);
     for (const time of momentTimes(run)) {
       const { story } = look(run, time / 1000);
-      const { placeOf } = gridOf(story, SIZES.laptop, 7);
+      const { placeOf } = gridOf(story, SIZES.laptop, { names: 7 });
       const arrows = story.bands.flatMap((band) => band.arrows);
       const drawn = [
         ...arrows.flatMap(({ send, start, ends }) => [{ event: send.id, stop: start }, ...ends]),
@@ -114,7 +114,7 @@ describe('the phases form', () => {
     const run = galleryRun('consensus/two-proposers');
     const columns = momentTimes(run).map((time) => {
       const { story } = look(run, time / 1000);
-      const grid = gridOf(story, SIZES.laptop, namesWidth(story.input.content));
+      const grid = gridOf(story, SIZES.laptop, { names: namesWidth(story.input.content) });
       const boxes = grid.columns.flatMap((column) => drawResults(story, grid, column)).map(({ box }) => box);
       expect(
         routeArrows(story, grid, boxes).filter(({ points }) => boxes.some((box) => passesThrough(points, box))),

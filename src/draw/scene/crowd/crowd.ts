@@ -3,6 +3,7 @@
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { LegendEntry } from '../../../core/scene/scene.ts';
+import { without } from '../../../core/sim/staging/lines.ts';
 import { withNames } from '../../../story/names.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { line, path, rounded, type Shape } from '../../shapes.ts';
@@ -31,7 +32,7 @@ import { drawDisc, radiusFor } from './disc.ts';
 import { type CrowdLayout, type CrowdMeasures, hidesLinks, layOutCrowd, rowsElsewhere } from './layout.ts';
 import { drawLegend } from './legend.ts';
 import { cellsOf, drawLogTable } from './log-table.ts';
-import { refitCrowd } from './refit.ts';
+import { refitCrowd, showsAllLines } from './refit.ts';
 import { seatBoxes } from './seats.ts';
 import { drawTextBlock, type TextBlock } from './text-block.ts';
 
@@ -60,6 +61,8 @@ export const CROWD: Form = {
     const base = layOutCrowd(layoutNeeds(needs), size);
     const empty = emptyPicture(size, base.scale);
     const layout = refitCrowd(base, needs, places, empty.frame);
+    if (needs.isByHand && needs.room && !showsAllLines(layout, needs))
+      return CROWD.arrange(without(needs, 'room'), size, places);
     const boxes = new Map(layout.seats.map((seat) => [seat.id, boundsOf(seatBoxes(seat))]));
     const routes = routesOf(needs, layout);
     const board: Board = { needs, routes, boxes, cards: new Map(), frame: empty.frame, scale: empty.scale };

@@ -16,6 +16,7 @@ const ARC_WIDTH = 3.6;
 const NAME: Font = { ...FONTS.name, size: 19 };
 const LINE = 17.5;
 const WIDEST_LINE = 96;
+const LEAST_RADIUS = 18;
 
 interface Line {
   readonly words: string;
@@ -35,7 +36,7 @@ export function radiusFor(card: CardContent, hasBadge: boolean): number {
     const y = Math.abs(index - (length - 1) / 2) * LINE + 6;
     return Math.sqrt(x * x + y * y);
   });
-  return Math.ceil(Math.max(18, ...corners)) + 3;
+  return Math.ceil(Math.max(LEAST_RADIUS, ...corners)) + 3;
 }
 
 /** A disc that is too small for its name shows its id. The name then becomes a tag. */
@@ -58,11 +59,12 @@ export function drawDisc(
   const hue = isDown ? 'fault' : (content.color ?? content.hue);
   const isSolid = !isDown && (content.hue === 'accent' || (content.hue === 'role-leading' && role !== ''));
   const box = discBox(seat);
-  const radius = seat.isClient ? 15 : seat.radius;
+  const radius = seat.isClient ? Math.min(15, 0.6 * seat.radius) : seat.radius;
   const inset = (by: number, paint: Paint) => rect(padded(box, -by), radius - by, paint);
-  const lines = hasSmallDisc
-    ? [shortName(content, seat)]
-    : linesOf(nameFits(content, seat, hasBadge) ? content : { ...content, name: content.id }, hasBadge);
+  const lines =
+    hasSmallDisc || (seat.isClient && seat.radius < LEAST_RADIUS)
+      ? [shortName(content, seat)]
+      : linesOf(nameFits(content, seat, hasBadge) ? content : { ...content, name: content.id }, hasBadge);
   const ink: Color = isSolid ? 'surface' : isDown ? 'fault' : 'ink';
   const lineAt = (index: number) => ({ x: seat.x, y: seat.y + (index - (lines.length - 1) / 2) * LINE });
   const arc = isDown ? undefined : timer;

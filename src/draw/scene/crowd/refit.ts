@@ -1,4 +1,4 @@
-/** Seats a run's processes on the ring of its unedited run. Text blocks give way, and discs stay. */
+/** Seats a run's processes on the ring of its room. Text blocks give way, and discs stay. */
 
 import { present } from '../../../core/base/assert.ts';
 import {
@@ -15,6 +15,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Places } from '../layout/places.ts';
 import { assignBoxes, othersThan, type ProcessBoxes } from '../layout/process-boxes.ts';
 import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
+import { seatClients } from './client-seats.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { type CrowdLayout, type CrowdMeasures, rowsElsewhere } from './layout.ts';
 import { discBox, type Seat, seatAt } from './seats.ts';
@@ -24,50 +25,67 @@ const NEW_CLIENT_RADIUS = 28;
 /** The box inside the ring, which is left to the links. */
 const INNER_SHARE = 0.75;
 const SIDES = ['left', 'right', 'above', 'below'] as const;
+const ALL_LINES: Detail = { lines: Infinity, hasNotes: false, hasSmallDisc: false };
 const NO_TEXT_BLOCK = { width: 0, height: 0 };
 
-export function refitCrowd(unedited: CrowdLayout, needs: SpaceNeeds, places: Places, frame: Box): CrowdLayout {
-  const { area, detail, logs, outline } = unedited;
-  const known = new Map(unedited.seats.map((seat) => [seat.id, seat]));
-  const laidOut = new Map(unedited.seats.map((seat) => [seat.id, discBox(seat)]));
+export function refitCrowd(base: CrowdLayout, needs: SpaceNeeds, places: Places, frame: Box): CrowdLayout {
+  const { area, detail, logs, outline } = base;
+  const known = new Map(base.seats.map((seat) => [seat.id, seat]));
+  const clients = [...needs.cards].flatMap(([id, { isClient, isRelevant }]) => (isClient && isRelevant ? [id] : []));
+  const clientDiscs = seatClients(base, clients, places);
+  const laidOut = new Map([...base.seats.map((seat) => [seat.id, discBox(seat)] as const), ...clientDiscs]);
+  const isShared = base.seats.some(({ id }) => clientDiscs.has(id));
   const discs = assignBoxes(laidOut, needs, places, {
     frame,
-    fixed: [unedited.curve ?? [], logs ?? [], unedited.legend ?? []].flat(),
+    fixed: [base.curve ?? [], logs ?? [], base.legend ?? []].flat(),
     avoided: [boxAt(centreOf(outline), { width: INNER_SHARE * outline.width, height: INNER_SHARE * outline.height })],
     sizesOf: () => [{ width: 2 * NEW_CLIENT_RADIUS, height: 2 * NEW_CLIENT_RADIUS }],
   });
+  const isCovered = (box: Box) => [...clientDiscs.values()].some((disc) => overlaps(disc, box));
   const textBlocks = new Map(
-    unedited.seats.flatMap(({ id, textBlock }) => (discs.get(id) === laidOut.get(id) ? [[id, textBlock]] : [])),
+    base.seats.flatMap(({ id, isClient, textBlock }) =>
+      discs.get(id) === laidOut.get(id) && !(isShared && isClient) && !isCovered(textBlock) ? [[id, textBlock]] : [],
+    ),
   );
   const seats = [...discs].map(([id, disc]) => {
     const card = present(needs.cards.get(id), 'card');
     const old = known.get(id);
-    const radius = radiusOf(id, needs, unedited, discs);
+    const radius = radiusOf(id, needs, base, discs);
     const taken = [...othersThan(id, discs), ...othersThan(id, textBlocks)];
     const fits = ({ textBlock }: Seat) => contains(area, textBlock) && !taken.some((box) => overlaps(box, textBlock));
     const seated = (textBlock: Size, side: Seat['side']) =>
       seatAt({ id, isClient: card.isClient, radius, textBlock }, centreOf(disc), side);
     const outwards = (side: Seat['side']) => -distance(seated(NO_TEXT_BLOCK, side).textBlock, centreOf(outline));
-    const sides = SIDES.toSorted((a, b) => outwards(a) - outwards(b));
+    const outer = card.isClient && disc === laidOut.get(id) ? base.clientSeats[0]?.side : undefined;
+    const sides = SIDES.toSorted((a, b) => Number(b === outer) - Number(a === outer) || outwards(a) - outwards(b));
     const sizeAt = (less: Partial<Detail>) =>
       textBlockSize(card, rowsElsewhere(needs, card, logs), { ...detail, ...less }, frame.width < frame.height);
     const sizes = [sizeAt({}), sizeAt({ hasNotes: false })];
     const kept = old && textBlocks.has(id) ? old : undefined;
     const onSides = (size: Size) => sides.map((side) => seated(size, side));
     const whole = onSides(sizeAt({ hasNotes: false }));
-    const seat =
-      [
-        ...(kept ? sizes.map((size) => seated(size, kept.side)) : []),
-        ...whole.slice(0, -1),
-        // Arrows would cross a client's request inside the ring, so it rather stays outside and loses its label.
-        ...(kept?.isClient && kept.textBlock.height > 0 ? [seated(kept.textBlock, kept.side)] : []),
-        ...whole.slice(-1),
-        ...onSides(sizeAt({ hasNotes: false, lines: 1 })),
-      ].find(fits) ?? seated(NO_TEXT_BLOCK, 'below');
+    const choices = [
+      ...(kept ? sizes.map((size) => seated(size, kept.side)) : []),
+      ...whole.slice(0, -1),
+      // Arrows would cross a client's request inside the ring, so it rather stays outside and loses its label.
+      ...(kept?.isClient && kept.textBlock.height > 0 ? [seated(kept.textBlock, kept.side)] : []),
+      ...whole.slice(-1),
+      ...onSides(sizeAt({ hasNotes: false, lines: 1 })),
+    ];
+    // Inside the ring, the words of many clients would cover the links.
+    const isAllowed = ({ side }: Seat) => !isShared || outer === undefined || side === outer;
+    const seat = choices.filter(isAllowed).find(fits) ?? seated(NO_TEXT_BLOCK, 'below');
     textBlocks.set(id, seat.textBlock);
     return seat;
   });
-  return { ...unedited, seats };
+  return { ...base, seats };
+}
+
+export function showsAllLines({ seats, logs }: CrowdLayout, needs: SpaceNeeds): boolean {
+  return seats.every(({ id, textBlock }) => {
+    const card = present(needs.cards.get(id), 'card');
+    return textBlock.height >= textBlockSize(card, rowsElsewhere(needs, card, logs), ALL_LINES, false).height;
+  });
 }
 
 /** A disc grows only for a longer name, and only into free space. */

@@ -1,5 +1,4 @@
 /** Positions a crowd's discs on a ring. Each disc has a text block (its role and rows) outside the ring. */
-import { present } from '../../../core/base/assert.ts';
 import { sinCos } from '../../../core/base/elementary.ts';
 import {
   type Box,
@@ -33,12 +32,24 @@ export interface Ring {
   readonly seats: readonly Seat[];
   /** The bounding box of the ellipse. */
   readonly outline: Box;
+  /** The clients' place: its seats in the order in which they are taken, the taken ones included. */
+  readonly clientSeats: readonly Seat[];
   /** The shortest distance between two discs; negative if anything overlaps. */
   readonly gap: number;
   /** The number of text blocks that a line between neighbours runs through. */
   readonly crossedTextBlocks: number;
 }
 
+/** Where a member stands: at an angle of the ring, in turns, and `along` px clockwise from there. */
+interface Stand {
+  readonly member: Member;
+  readonly turn: number;
+  readonly along: number;
+  /** It is kept free for a client that may come. */
+  readonly isSpare: boolean;
+}
+
+const CLIENT_GAP = 12;
 const TEXT_BLOCK_GAP = 7;
 const MAX_UNTURNED = 5;
 /** Thresholds to try. A text block goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
@@ -48,23 +59,39 @@ const WIDEST = { withLine: 1.2, withoutLine: 2.4 };
 
 /** Tries several rotations and text block positions, and returns the ring with the widest gaps. */
 export function seatRing(members: readonly Member[], area: Box, hasLine: boolean): Ring {
-  const clients = members.filter(({ isClient }) => isClient).length;
-  // Clients share one opening in the ring, at the left or at the bottom.
-  const squeeze = clients === 1 && members.length < 8 ? 0.2 : 0;
-  const step = 1 / (members.length - 2 * squeeze);
-  const opening = ((clients + 1) / 2 - squeeze) * step;
+  const servers = members.filter(({ isClient }) => !isClient);
+  const clients = members.filter(({ isClient }) => isClient);
+  // The clients' place is an opening in the ring, at the left or at the bottom.
+  const count = members.length;
+  const squeeze = clients.length === 1 && count < 8 ? 0.2 : 0;
+  const step = 1 / (count - 2 * squeeze);
+  const opening = ((clients.length + 1) / 2 - squeeze) * step;
   // A few discs have one rotation, so that they stand alike in all runs.
-  const free =
-    members.length <= MAX_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
-  // An opening at the left moves them least when a client joins them.
-  const keepsLeft = members.length - clients <= MAX_UNTURNED && area.width > area.height;
-  const starts = clients === 0 ? free : keepsLeft ? [0.75 + opening] : [0.75 + opening, 0.5 + opening];
+  const free = count <= MAX_UNTURNED ? [count % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
+  const keepsLeft = servers.length <= MAX_UNTURNED && area.width > area.height;
+  const starts = clients.length === 0 ? free : keepsLeft ? [0.75 + opening] : [0.75 + opening, 0.5 + opening];
   const rings = starts.flatMap((start) => {
-    const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);
-    return SIDE_LIMITS.map((limit) => fitRing(members, turns, limit, area, hasLine));
+    const stands = [
+      ...servers.map((member, index) => ({ member, turn: start + index * step, along: 0, isSpare: false })),
+      ...clientStands(clients, start - opening, step),
+    ];
+    return SIDE_LIMITS.map((limit) => fitRing(stands, limit, area, hasLine));
   });
   const score = ({ gap, crossedTextBlocks }: Ring) => (gap < 0 ? gap : gap / (1 + crossedTextBlocks));
   return rings.reduce((best, ring) => (score(ring) > score(best) + 0.15 * Math.abs(score(best)) ? ring : best));
+}
+
+/** Their place has at least three seats. The spare ones are on both sides of one client, or between two. */
+function clientStands(clients: readonly Member[], middle: number, step: number): readonly Stand[] {
+  const taken = clients.map((member, index) => {
+    return { member, turn: middle + (index - (clients.length - 1) / 2) * step, along: 0, isSpare: false };
+  });
+  const spare = clients.slice(0, 1).flatMap((member) => {
+    const pitch = 2 * member.radius + CLIENT_GAP;
+    const offsets = clients.length === 1 ? [pitch, -pitch] : clients.length === 2 ? [0] : [];
+    return offsets.map((along) => ({ member, turn: middle, along, isSpare: true }));
+  });
+  return [...taken, ...spare];
 }
 
 export function discBox(seat: Seat): Box {
@@ -75,22 +102,18 @@ export function seatBoxes(seat: Seat): readonly Box[] {
   return seat.textBlock.height === 0 ? [discBox(seat)] : [discBox(seat), seat.textBlock];
 }
 
-function fitRing(
-  members: readonly Member[],
-  turns: readonly number[],
-  sideLimit: number,
-  area: Box,
-  hasLine: boolean,
-): Ring {
-  const spokes = members.map((member, index) => {
-    const [sin, cos] = sinCos(present(turns[index], 'angle'));
+function fitRing(stands: readonly Stand[], sideLimit: number, area: Box, hasLine: boolean): Ring {
+  const spokes = stands.map(({ member, turn, along, isSpare }) => {
+    const [sin, cos] = sinCos(turn);
     const side: Seat['side'] =
       Math.abs(sin) > sideLimit ? (sin < -0.01 ? 'left' : 'right') : cos > 0 ? 'above' : 'below';
-    return { member, side, x: sin, y: -cos, bounds: boundsOf(seatBoxes(seatAt(member, { x: 0, y: 0 }, side))) };
+    const shift = { x: along * cos, y: along * sin };
+    return { member, side, shift, isSpare, x: sin, y: -cos, bounds: boundsOf(seatBoxes(seatAt(member, shift, side))) };
   });
+  const taken = spokes.filter(({ isSpare }) => !isSpare);
   const longest = (axis: 'x' | 'y', length: 'width' | 'height') => {
-    const limits = spokes.flatMap((a) =>
-      spokes
+    const limits = taken.flatMap((a) =>
+      taken
         .filter((b) => b[axis] > a[axis] + 0.01)
         .map((b) => (area[length] + a.bounds[axis] - b.bounds[axis] - b.bounds[length]) / (b[axis] - a[axis])),
     );
@@ -99,9 +122,9 @@ function fitRing(
   const widest = hasLine ? WIDEST.withLine : WIDEST.withoutLine;
   const radiusX = Math.min(longest('x', 'width'), widest * longest('y', 'height'));
   const radiusY = Math.min(longest('y', 'height'), 1.3 * radiusX);
-  const around = (centre: Point) =>
-    spokes.map(({ member, side, x, y }) =>
-      seatAt(member, { x: centre.x + x * radiusX, y: centre.y + y * radiusY }, side),
+  const around = (centre: Point, some = taken) =>
+    some.map(({ member, side, shift, x, y }) =>
+      seatAt(member, { x: centre.x + x * radiusX + shift.x, y: centre.y + y * radiusY + shift.y }, side),
     );
   const offset = centreOf(boundsOf(around({ x: 0, y: 0 }).flatMap(seatBoxes)));
   const centre = { x: centreOf(area).x - offset.x, y: centreOf(area).y - offset.y };
@@ -110,7 +133,8 @@ function fitRing(
     seat.textBlock.height > 0 &&
     [index - 1, index + 1].some((at) => crosses(padded(seat.textBlock, 6), seat, seats.at(at % seats.length) ?? seat));
   const outline = boxAt(centre, { width: 2 * radiusX, height: 2 * radiusY });
-  return { seats, outline, gap: gapOf(seats), crossedTextBlocks: seats.filter(isCrossed).length };
+  const clientSeats = around(centre, spokes).filter(({ isClient }) => isClient);
+  return { seats, clientSeats, outline, gap: gapOf(seats), crossedTextBlocks: seats.filter(isCrossed).length };
 }
 
 export function seatAt(member: Member, at: Point, side: Seat['side']): Seat {

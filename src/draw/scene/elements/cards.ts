@@ -2,12 +2,13 @@
 
 import { type Box, boxAt } from '../../../core/base/geometry.ts';
 import { memoize } from '../../../core/base/memoize.ts';
+import { without } from '../../../core/sim/staging/lines.ts';
 import { trackOf } from '../../track.ts';
 import type { CardContent } from '../input/content.ts';
 import { areEndsShown, type SceneInput } from '../input/scene-input.ts';
 import { arrange } from '../layout/arrange.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { refit } from '../layout/refit.ts';
+import { refit, showsAllRows } from '../layout/refit.ts';
 import { layoutNeeds, pairKey } from '../needs/space-needs.ts';
 import type { Draw, Form, Picture } from '../picture.ts';
 import { fromCardToCard } from './arrow.ts';
@@ -33,6 +34,8 @@ const arranged = memoize(arrange, (needs, { width, height }) => [needs, width, h
 export const CARDS: Form = {
   arrange(needs, size, places) {
     const fitted = refit(arranged(layoutNeeds(needs), size), needs, places);
+    if (needs.isByHand && needs.room && !showsAllRows(fitted))
+      return CARDS.arrange(without(needs, 'room'), size, places);
     return (input) => drawScene(input, fitted);
   },
 };

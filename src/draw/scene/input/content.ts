@@ -9,6 +9,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { ownWords } from '../../../story/moments/labels.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
+import { originOf } from '../../../story/origin.ts';
 import { type Hue, type Hues, huesOf, TONE_HUES } from '../../colors.ts';
 import { defaultScene } from '../default-scene.ts';
 import { LONGEST_TEXT } from '../limits.ts';
@@ -95,8 +96,10 @@ export function contentOf(
   about?: ProcessId,
 ): Content {
   const past = trace.prefix(world.events);
+  const { preparedFaults } = originOf({ scenario, protocol });
   const wanted =
-    sceneNamed(protocol, figure)?.(world, { scenario, trace: past, about }) ?? defaultScene(protocol, world, past);
+    sceneNamed(protocol, figure)?.(world, { scenario, trace: past, about, preparedFaults }) ??
+    defaultScene(protocol, world, past);
   // Moves by hand are made on cards and messages, which a plot does not have.
   const isByHand = wanted.plots !== undefined && scenario.faults.some(({ kind }) => kind === 'hold');
   const scene: Scene = isByHand

@@ -2,6 +2,7 @@
  * Draws the phases form. It shows only past events, so that it does not reveal a lesson's answer.
  */
 
+import { sum } from 'd3';
 import type { Size } from '../../../core/base/geometry.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
@@ -11,14 +12,14 @@ import { orCards } from '../elements/cards.ts';
 import { type DrawnFocus, drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { NO_PLACES, orderedRows, type Places } from '../layout/places.ts';
-import { largestIn, layoutNeeds } from '../needs/space-needs.ts';
+import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { routeArrows } from './arrows.ts';
 import { isMentioned } from './essentials.ts';
 import { withLostMessages } from './fault-handles.ts';
 import { drawBands, drawHeadings } from './headings.ts';
 import { drawCuts, drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
-import { gridOf, headingsHeight, LANE } from './layout.ts';
+import { gridOf, headingsHeight, LANE, type LaneRoom, laneShares } from './layout.ts';
 import { actingBox, drawKey, drawLosses, drawNotes, laneEnds } from './notes.ts';
 import { drawResults } from './results.ts';
 import { type Story, storyOf, WINDOW } from './story.ts';
@@ -32,8 +33,9 @@ export const PHASES: Form = {
   readsAhead: WINDOW,
   arrange(needs, size, places) {
     const names = Math.max(...[layoutNeeds(needs), needs].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
+    const room = { names, clientLanes: needs.room && clientLanesOf(needs.room) };
     return orCards(
-      (input) => drawPhases(storyOf(input, input.content.scene.phases ?? {}), size, names, places),
+      (input) => drawPhases(storyOf(input, input.content.scene.phases ?? {}), size, room, places),
       needs,
       size,
       places,
@@ -41,22 +43,27 @@ export const PHASES: Form = {
   },
 };
 
+function clientLanesOf({ scene, cards }: SpaceNeeds): number {
+  return [...cards].filter(([id, { isClient }]) => isClient && scene.phases?.lanes?.includes(id) !== false).length;
+}
+
 /** A narrower picture, such as a thumbnail, is scaled down, px. */
 const LEAST_WIDTH = 320;
 const FOOTER = 24;
 
-function drawPhases(story: Story, size: Size, names: number, places: Places): Picture {
+function drawPhases(story: Story, size: Size, room: LaneRoom, places: Places): Picture {
   const { content, only, standsAlone } = story.input;
   const others = content.cards
     .filter(({ id }) => !story.lanes.includes(id) && only?.includes(id) !== false)
     .filter(({ id }) => !standsAlone || isMentioned(story.input, id));
   const below = others.length > 0 || standsAlone ? FOOTER + 1 : 0;
-  const leastHeight = below + (headingsHeight(story) + LANE * story.lanes.length) * textFloor(size);
+  const leastHeight =
+    below + (headingsHeight(story) + LANE * Math.round(sum(laneShares(story, room)))) * textFloor(size);
   const picture = emptyPicture(size, Math.min(1, size.height / leastHeight, size.width / LEAST_WIDTH));
   const frame = { ...picture.frame, height: picture.frame.height - below };
-  const grid = gridOf(story, frame, names);
+  const grid = gridOf(story, frame, room);
   const lanes = orderedRows(story.lanes, grid.yOf, places, picture.frame);
-  if (!isSame(lanes, story.lanes)) return drawPhases({ ...story, lanes }, size, names, NO_PLACES);
+  if (!isSame(lanes, story.lanes)) return drawPhases({ ...story, lanes }, size, room, NO_PLACES);
   const footerEm = standsAlone ? grid.em : textFloor(size);
   const footer = drawFooter(others, { ...frame, y: frame.height, height: FOOTER }, footerEm);
   const cards = drawNames(story, grid);

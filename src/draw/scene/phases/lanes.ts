@@ -20,7 +20,7 @@ import { type Partition, separates } from '../input/partitions.ts';
 import { HEALED, healedPairs } from '../overlays/with-links.ts';
 import type { Picture } from '../picture.ts';
 import { handlesOf } from './fault-handles.ts';
-import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
+import { bold, edgeAfter, ems, type Grid, LANE, plain } from './layout.ts';
 import { around, drawWords } from './notes.ts';
 import type { Story } from './story.ts';
 
@@ -38,13 +38,16 @@ function roleOf({ id, fault, role }: CardContent, { scene, named }: Content, roo
 
 export function drawNames(
   { input, lanes, subject }: Story,
-  { nameEm: em, left, pitch, yOf }: Grid,
+  { nameEm, left, pitch, yOf, heightOf }: Grid,
 ): readonly DrawnCard[] {
   const cards = lanes.flatMap((id) => input.content.cards.filter((card) => card.id === id));
   return cards.map((content) => {
-    const role = roleOf(content, input.content, (left - 7) / em);
+    const height = heightOf(content.id);
+    const em = Math.min(nameEm, height / 1.3);
+    // A shared lane may have room for one line only.
+    const role = height < Math.min(pitch, LANE * em) ? '' : roleOf(content, input.content, (left - 7) / em);
     const y = yOf(content.id);
-    const box = boxAt({ x: left / 2 - 1, y }, { width: left - 4, height: Math.min(pitch - 1, 3.2 * em) });
+    const box = boxAt({ x: left / 2 - 1, y }, { width: left - 4, height: Math.min(height - 1, 3.2 * em) });
     const isBad = content.fault !== undefined || content.hue === 'fault';
     const color = subject === content.id ? 'accent' : 'ink';
     const font = bold(1.1 * em);
@@ -154,7 +157,7 @@ export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): re
     const free = story.lanes.filter((id) => !fault.groups.flat().includes(id)).join(', ');
     const words = free ? strings.exceptFor(strings.partition, withNames(content.named, free)) : strings.partition;
     return (from < to ? lanesBelowWalls(fault, story.lanes) : [])
-      .map((id) => grid.yOf(id) - grid.pitch / 2)
+      .map((id) => grid.yOf(id) - grid.heightOf(id) / 2)
       .map((y, index) => drawBarrier(horizontal(y, from, to), index === 0 ? words : '', grid, occupied));
   });
 }

@@ -1,5 +1,6 @@
 /** Places lanes and bands. If not all bands fit, those around the current moment are shown. */
 
+import { sum } from 'd3';
 import { type Box, clamp, type Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Badge } from '../../../core/scene/phases.ts';
@@ -22,6 +23,8 @@ export interface Grid {
   readonly pitch: number;
   readonly columns: readonly Column[];
   yOf(process: ProcessId): number;
+  /** It is `pitch`, unless clients share their place. */
+  heightOf(process: ProcessId): number;
   /** undefined: its band is not shown. */
   placeOf(stop: Stop): Place | undefined;
 }
@@ -75,18 +78,34 @@ export function ems(text: string, font: typeof bold = bold): number {
   return textWidth(text, font(100)) / 100;
 }
 
-/** `names`: the width of the lanes' names, in ems. */
-export function gridOf(story: Story, size: Size, names: number): Grid {
+/** What no edit changes. */
+export interface LaneRoom {
+  /** The width of the lanes' names, in ems. */
+  readonly names: number;
+  /** The number of lanes that the clients have together. undefined: each has its own. */
+  readonly clientLanes?: number | undefined;
+}
+
+/** The height of each lane, as a share of the pitch. */
+export function laneShares({ lanes, input, isBrief }: Story, { clientLanes }: LaneRoom): readonly number[] {
+  const clients = lanes.filter((id) => input.run.scenario.clients.includes(id));
+  const share = clientLanes && !isBrief && input.only === undefined ? clientLanes / clients.length : 1;
+  return lanes.map((id) => (clients.includes(id) ? share : 1));
+}
+
+export function gridOf(story: Story, size: Size, laneRoom: LaneRoom): Grid {
   const { lanes, whole } = story;
+  const shares = laneShares(story, laneRoom);
+  const count = Math.round(sum(shares));
   const floor = textFloor(size);
   const largest = clamp(
-    size.height / (headingsHeight(story) + (story.input.standsAlone ? 1.2 : 1.5) * LANE * lanes.length),
+    size.height / (headingsHeight(story) + (story.input.standsAlone ? 1.2 : 1.5) * LANE * count),
     floor,
     Math.min(LARGEST_TEXT, floor + size.width / 160),
   );
   const least = clamp(size.width / 76, floor, largest);
   const nameEm = clamp(size.width / 62, floor, largest);
-  const left = Math.min(names * nameEm, 0.4 * size.width);
+  const left = Math.min(laneRoom.names * nameEm, 0.4 * size.width);
   // Widths depend on neither the playhead nor the sentence, so that the columns stay in place.
   const timeless = { ...story, subject: undefined, stops: whole.flatMap(({ stops }) => stops) };
   const measure = (band: Band, hasTally = true) =>
@@ -122,9 +141,12 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
     };
   });
   const top = headingsHeight(story) * (story.input.standsAlone ? em : largest);
-  const pitch = (size.height - top) / Math.max(1, lanes.length);
+  const pitch = (size.height - top) / Math.max(1, count);
   const placeOf = (stop: Stop) => columns.find(({ index }) => index === stop.band)?.places.get(stop);
-  return { size, em, nameEm, left, top, pitch, columns, placeOf, yOf: (id) => top + (lanes.indexOf(id) + 0.5) * pitch };
+  const heightOf = (id: ProcessId) => pitch * (shares[lanes.indexOf(id)] ?? 1);
+  const yOf = (id: ProcessId) =>
+    lanes.includes(id) ? top + pitch * sum(shares.slice(0, lanes.indexOf(id))) + heightOf(id) / 2 : top - pitch / 2;
+  return { size, em, nameEm, left, top, pitch, columns, placeOf, yOf, heightOf };
 }
 
 /** A brief story begins late, but not after its focus, a crash or a pause. A single band is not worth a torn edge. */

@@ -21,7 +21,7 @@ const EDGE = 8;
 /** Around the ring, for discs and the words beside them. */
 const MARGIN = { x: 74, y: DOT_RADIUS + 10 };
 const RADIUS = { usual: 170, least: 110 };
-/** Processes that are not on the ring. Each gets a corner at the top. */
+/** Processes that are not on the ring. Each gets a corner at the top. New clients take the lower corners, and then share all four. */
 const MAX_OUTSIDE = 2;
 
 /** undefined if the box is too small, or discs would touch or could not hold their names. */
@@ -46,17 +46,19 @@ export function layOutRouting(needs: SpaceNeeds, layout: Circle, size: Size): Ro
       (layoutNeeds(needs).cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
       [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
   );
-  if (isCrowded || radius < RADIUS.least || outside.length > MAX_OUTSIDE || 2 * (table.width + EDGE) > width)
-    return undefined;
+  const isOverfull = outside.filter(([id]) => layoutNeeds(needs).cards.has(id)).length > MAX_OUTSIDE;
+  if (isCrowded || radius < RADIUS.least || isOverfull || 2 * (table.width + EDGE) > width) return undefined;
   const reach = Math.min(width / 2 - EDGE, radius + MARGIN.x + table.width);
   const corners = outside.map(([id, card], index) => {
+    const isRight = index % 2 === 0;
+    const inset = EDGE + Math.floor(index / 4) * (card.height + EDGE / 2);
     const box = {
-      x: index === 0 ? reach - card.width : -reach,
-      y: frame.y + EDGE,
+      x: isRight ? reach - card.width : -reach,
+      y: index % 4 < 2 ? frame.y + inset : -frame.y - inset - card.height,
       width: card.width,
       height: card.height,
     };
-    const port = { x: index === 0 ? box.x : box.x + box.width, y: box.y + box.height / 2 };
+    const port = { x: isRight ? box.x : box.x + box.width, y: box.y + box.height / 2 };
     return { id, size: card, box, reserved: box, port };
   });
   const ports = new Map(corners.map(({ id, port }) => [id, port]));

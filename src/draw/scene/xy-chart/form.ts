@@ -16,16 +16,19 @@ import { type ChartFonts, drawLaneHeads, laneHeadWidth } from './lane-heads.ts';
 import { messageTargets } from './message-targets.ts';
 import { drawPanel } from './panel.ts';
 import { type ChartMeasure, type ChartMeasures, extentsOf } from './scale.ts';
-import { detailOf, drawTileRow, MARGIN, widthInEms } from './tiles.ts';
+import { sharedLanes } from './shared-lanes.ts';
+import { detailOf, drawTileRow, MARGIN, type TileRoom, widthInEms } from './tiles.ts';
 
 export const XY_CHART: Form = {
   measure,
   arrange(needs, size) {
-    // Axes grow with the run. What would move a process comes from the unedited run.
+    // Axes grow with the run. What would move a process comes from the room.
     const largest: Largest<ChartMeasures> = (name) =>
       largestIn<ChartMeasures>(/^(role|note)Width/.test(name) ? layoutNeeds(needs) : needs)(name);
     const tiled = [...Object.keys(layoutNeeds(needs).scene.cards ?? {}), ...needs.cards.keys()];
-    return (input) => draw(input, { size, largest, tiled });
+    const clients = [...needs.cards].flatMap(([id, { isClient }]) => (isClient ? [id] : []));
+    const newClients = clients.filter((id) => !layoutNeeds(needs).cards.has(id));
+    return (input) => draw(input, { size, largest, clients, newClients, tiled });
   },
 };
 
@@ -34,9 +37,7 @@ const PADDING = 6;
 const FAULT_LINE_EMS = 1.4;
 
 /** What stays the same over a run. */
-interface Layout {
-  readonly size: Size;
-  readonly largest: Largest<ChartMeasures>;
+interface Layout extends TileRoom {
   /** The processes that have a tile, in order. */
   readonly tiled: readonly string[];
 }
@@ -73,14 +74,15 @@ function fontsFor(size: Size): ChartFonts {
   };
 }
 
-function draw(input: SceneInput, { size, largest, tiled }: Layout): Picture {
+function draw(input: SceneInput, layout: Layout): Picture {
+  const { size, largest, tiled } = layout;
   const { run, world, content, hidesNotes, isInteractive } = input;
   const fonts = fontsFor(size);
   const say = (words: string) => withNames(content.named, oneLine(words));
   const faults = withInstants(faultSpans(run, run.trace.prefix(world.events), world.at), input);
   const inForce = say(faults.flatMap(({ span, label }) => (span[1] === world.at ? [label] : [])).join(' · '));
 
-  const tileRow = isInteractive ? drawTileRow(cardsWithoutLane(input, tiled), largest, size) : [];
+  const tileRow = isInteractive ? drawTileRow(cardsWithoutLane(input, tiled), layout) : [];
   const hasFaultLine = needsFaultLine(input);
   const top = PADDING + (hasFaultLine ? FAULT_LINE_EMS * fonts.name.size : 0);
   const bottom = tileRow[0]?.box.y ?? size.height;
@@ -93,7 +95,8 @@ function draw(input: SceneInput, { size, largest, tiled }: Layout): Picture {
       ...withFaults(withHitMessages(panel.chart, input), panel.xRange, faults),
       ...(hidesNotes && { note: undefined }),
     };
-    return { ...panel, ...drawPanel({ ...panel, chart }, fonts, say, content.hues) };
+    const shared = sharedLanes(chart.lanes ?? [], layout);
+    return { ...panel, shared, ...drawPanel({ ...panel, chart, shared }, fonts, say, content.hues) };
   });
   const heads = drawLaneHeads(panels, content.cards, { fonts, say });
   const messages = panels.flatMap((panel) => panel.messages);

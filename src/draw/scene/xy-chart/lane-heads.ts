@@ -1,4 +1,5 @@
 /** What stands at the left of a chart's lanes: a tile at each process's first lane, and otherwise the lane's name. */
+import { clamp } from '../../../core/base/geometry.ts';
 import { type Shape, text } from '../../shapes.ts';
 import { type Font, fitted, textWidth } from '../../text.ts';
 import type { Content } from '../input/content.ts';
@@ -6,6 +7,7 @@ import type { Largest } from '../needs/space-needs.ts';
 import type { Picture } from '../picture.ts';
 import type { DrawnPanel, Fonts, Panel } from './panel.ts';
 import type { ChartMeasures } from './scale.ts';
+import { shareOfLane } from './shared-lanes.ts';
 import { drawTile } from './tiles.ts';
 
 /** Between a head and its lane, px. */
@@ -40,12 +42,12 @@ export function drawLaneHeads(
   const undrawn = new Map(cards.map((card) => [card.id, card]));
   const tiles = [];
   const labels = [];
-  for (const { chart, box, left, laneHeight, place } of panels) {
+  for (const { chart, box, left, laneHeight, place, shared } of panels) {
     const width = left - GAP;
-    const height = Math.max(1, Math.min(TALLEST_TILE_EMS * fonts.name.size, laneHeight - 2));
     const lanesPerName = Math.ceil((fonts.axis.size + 0.1) / laneHeight);
     for (const [index, lane] of (chart.lanes ?? []).entries()) {
       const { y } = place([0, index]);
+      const height = clamp(laneHeight * shareOfLane(index, shared) - 2, 1, TALLEST_TILE_EMS * fonts.name.size);
       const card = undrawn.get(lane);
       undrawn.delete(lane);
       if (card) tiles.push(drawTile(card, { x: box.x, y: y - height / 2, width, height }, fonts.name));

@@ -10,6 +10,7 @@ import { type Canvas, drawElement } from './elements.ts';
 import { type Label, placeLabels } from './labels.ts';
 import type { ChartMessage } from './message-targets.ts';
 import { linear, ticksOf } from './scale.ts';
+import { inUsualLanes, type SharedLanes } from './shared-lanes.ts';
 
 export interface Panel {
   readonly chart: XyChart;
@@ -23,6 +24,7 @@ export interface Panel {
   readonly hasXAxis: boolean;
   /** The length of its longest note, in ems. */
   readonly noteLength: number;
+  readonly shared?: SharedLanes | undefined;
 }
 
 export interface Fonts {
@@ -44,7 +46,7 @@ export function drawPanel(
   say: (words: string) => string,
   hues: Hues = huesOf([]),
 ): DrawnPanel {
-  const { chart, box, xRange, yRange, left, right, hasXAxis, noteLength } = panel;
+  const { chart, box, xRange, yRange, left, right, hasXAxis, noteLength, shared } = panel;
   const { label: font, axis } = fonts;
   const noteWidths = (noteLength * axis.size) / Math.max(1, box.width);
   // Each line break wastes up to a word.
@@ -54,16 +56,17 @@ export function drawPanel(
   const bottom = Math.max(top + 1, noteTop - ((hasXAxis ? 1.7 : 0.5) + (noteRows > 0 ? 0.5 : 0)) * axis.size);
   const area = { x: box.x + left, y: top, width: Math.max(1, box.width - left - right), height: bottom - top };
   const x = linear(xRange, [area.x, area.x + area.width]);
-  const y = linear(yRange, [bottom, top]);
-  const laneHeight = chart.lanes ? area.height / Math.max(1, yRange[0] - yRange[1]) : Infinity;
-  const barHeight = Math.min(1.6 * font.size, 0.7 * laneHeight);
+  const lanes: Pair = [inUsualLanes(yRange[0], shared), inUsualLanes(yRange[1], shared)];
+  const y = linear(lanes, [bottom, top]);
+  const laneHeight = chart.lanes ? area.height / Math.max(1, lanes[0] - lanes[1]) : Infinity;
+  const barHeight = Math.min(1.6 * font.size, 0.7 * laneHeight * (shared?.share ?? 1));
   const canvas: Canvas = {
     area,
     xRange,
     yRange,
     font,
     barHeight,
-    place: (values) => ({ x: x(values[0]), y: y(values[1]) }),
+    place: (values) => ({ x: x(values[0]), y: y(inUsualLanes(values[1], shared)) }),
   };
   const axes = drawAxes(panel, canvas, axis);
   const elements = drawElements(chart, canvas, { ...area, x: area.x + 3, width: area.width + right - 3 }, say, hues);

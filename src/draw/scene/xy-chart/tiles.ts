@@ -1,5 +1,6 @@
 /** Draws a chart's processes as tiles, at the start of their lanes or in a row of buttons below the chart. */
 
+import { sum } from 'd3';
 import { type Box, centreOf, type Size } from '../../../core/base/geometry.ts';
 import { soft } from '../../colors.ts';
 import { rect, text } from '../../shapes.ts';
@@ -12,8 +13,17 @@ import type { ChartMeasures } from './scale.ts';
 export const MARGIN = 12;
 const GAP = 6;
 const ROW_HEIGHT = 24;
+const LEAST_WIDTH = 12;
 /** Widths are measured in this font, and scaled. */
 const UNIT: Font = { family: 'words', size: 100, weight: 650 };
+
+export interface TileRoom {
+  readonly size: Size;
+  readonly largest: Largest<ChartMeasures>;
+  readonly clients: readonly string[];
+  /** Those that the room lacks. */
+  readonly newClients: readonly string[];
+}
 
 export function widthInEms(words: string): number {
   return textWidth(words, UNIT) / UNIT.size;
@@ -43,16 +53,21 @@ export function drawTile(content: CardContent, box: Box, font: Font): DrawnCard 
   return { content, box, radius: 8, shapes, timer: undefined, rows: [] };
 }
 
-/** A small row at the bottom of the box. To fit, it drops the roles, and then wraps. */
+/**
+ * A small row at the bottom of the box. To fit, it drops the roles, and then wraps. New clients share the end of the last
+ * row with the clients that stand there.
+ */
 export function drawTileRow(
-  processes: readonly CardContent[],
-  largest: Largest<ChartMeasures>,
-  size: Size,
+  all: readonly CardContent[],
+  { largest, size, clients, newClients }: TileRoom,
 ): readonly DrawnCard[] {
   const font: Font = { family: 'words', size: size.width >= 640 ? 13 : textFloor(size), weight: 500 };
   const room = size.width - 2 * MARGIN;
-  const widthOf = ({ id, name }: CardContent, hasRole: boolean) =>
-    Math.min(textWidth(name, font) + ((hasRole ? largest(`roleWidth ${id}`) : 0) + 1.3) * font.size, room);
+  const processes = all.filter(({ id }) => !newClients.includes(id));
+  // A single client gets a number when a second one comes.
+  const nameOf = ({ id, name }: CardContent) => (clients.includes(id) ? name.replace(/( \d)?$/, ' 4') : name);
+  const widthOf = (card: CardContent, hasRole: boolean) =>
+    Math.min(textWidth(nameOf(card), font) + ((hasRole ? largest(`roleWidth ${card.id}`) : 0) + 1.3) * font.size, room);
   const hasRoles = processes.reduce((sum, card) => sum + widthOf(card, true) + GAP, 0) <= room;
   let x = MARGIN;
   let row = 0;
@@ -66,8 +81,19 @@ export function drawTileRow(
     x += width + GAP;
     return place;
   });
+  const kept = places.findLastIndex((place) => place.row < row || !clients.includes(place.card.id)) + 1;
+  const added = all.filter(({ id }) => newClients.includes(id));
+  const sharing = [...places.slice(kept).map(({ card }) => card), ...added];
+  const start = places[kept]?.x ?? x;
+  const share = (MARGIN + room + GAP - start) / sum(sharing, (card) => widthOf(card, hasRoles) + GAP);
+  x = start;
+  const shared = sharing.map((card) => {
+    const width = Math.max(LEAST_WIDTH, (widthOf(card, hasRoles) + GAP) * Math.min(1, share) - GAP);
+    x += width + GAP;
+    return { card: share < 1 && !hasRoles ? { ...card, name: card.id } : card, x: x - width - GAP, row, width };
+  });
   const top = size.height - (row + 1) * (ROW_HEIGHT + GAP);
-  return places.map(({ card, x, row, width }) =>
+  return [...places.slice(0, kept), ...shared].map(({ card, x, row, width }) =>
     drawTile(card, { x, y: top + row * (ROW_HEIGHT + GAP), width, height: ROW_HEIGHT }, font),
   );
 }

@@ -12,12 +12,12 @@ const MAX_BEHIND = 200;
 /** Accepted items that stay in view before the receiver's position. */
 const CONTEXT = 3;
 
-export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
+export function scene(world: World, { scenario, trace, preparedFaults = [] }: RunSoFar): Scene {
   const [sender = '', receiver = '', outsider] = scenario.processes;
   const items = itemsInView(trace);
   const others = outsider === undefined ? [] : deliveries(trace, outsider, receiver, SHOWN);
   const forged = [...items, ...others].filter(isForged);
-  const hasForger = scenario.faults.some(({ kind }) => kind === 'corrupt');
+  const hasForger = [...preparedFaults, ...scenario.faults].some(({ kind }) => kind === 'corrupt');
   const isAttacked = scenario.faults.some((fault) => fault.kind === 'corrupt' && fault.process === outsider);
   const accepted = stepsIn('accept', trace, { latest: 2 * SHOWN }).map(({ detail }) => detail.number);
   const awaited = Math.max(0, ...accepted.filter((number) => number < FORGED_FROM)) + 1;

@@ -30,9 +30,13 @@ interface Watch {
   readonly lanes: readonly ProcessId[];
 }
 
-export function silenceChart(world: World, { scenario: { processes, faults, options }, trace }: RunSoFar): Scene {
-  const [failing = processes[1] ?? ''] = faults.flatMap((one) => ('process' in one ? [one.process] : []));
-  const lanes = firstInMiddle([failing, ...processes.filter((id) => id !== failing)]);
+export function silenceChart(world: World, { scenario, trace, preparedFaults = [] }: RunSoFar): Scene {
+  const { processes, faults, options } = scenario;
+  const firstHit = (some: typeof faults) =>
+    some.flatMap((one) => ('process' in one && processes.includes(one.process) ? [one.process] : []))[0];
+  const middle = firstHit(preparedFaults) ?? processes[1] ?? '';
+  const failing = firstHit(faults) ?? middle;
+  const lanes = firstInMiddle([middle, ...processes.filter((id) => id !== middle)]);
   const opinion = opinionsIn(trace).at(-1);
   // A crash that may be announced has messages to show before anybody has an opinion on it.
   const crash = options.crashNotice
