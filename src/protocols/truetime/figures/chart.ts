@@ -57,7 +57,7 @@ export function commitWaitChart(world: World, { scenario, trace }: RunSoFar): Sc
           ...timeAxis(times.length > 0 ? from - (hasIntervals ? 1 : 4) * margin : 0, to + margin),
           title: 'true time',
         },
-        y: { from: -0.85, to: lanes.length - (busy.length > 1 ? 0.25 : 0.7) },
+        y: { from: -0.85, to: lanes.length - (busy.length > 1 ? 0.25 : 0.5) },
         lanes,
         marks: [
           ...stops
