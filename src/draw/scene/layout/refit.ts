@@ -48,8 +48,12 @@ export function refit(base: CardArrangement, needs: SpaceNeeds, places: Places):
   return { ...fitted, reroute, routes: reroute([...pairs.values()]) };
 }
 
+/** With their notes. */
 export function showsAllRows({ cards, needs }: Arrangement): boolean {
-  return [...needs.cards].every(([id, { rows }]) => cards.get(id)?.size.rows.length === rows.length);
+  return [...needs.cards].every(([id, { rows, notes }]) => {
+    const size = cards.get(id)?.size;
+    return size?.rows.length === rows.length && (notes.length === 0 || size.noteHeight > 0);
+  });
 }
 
 interface GrowOptions {
