@@ -62,7 +62,7 @@ test.describe('on a phone', () => {
     const { x, y } = await middleOf(page, 'S1');
     const screen = await page.context().newCDPSession(page);
     const touch = (type, ...touchPoints) => screen.send('Input.dispatchTouchEvent', { type, touchPoints });
-    await Promise.all([touch('touchStart', { x, y }), touch('touchMove', { x: x + 20, y: y + 80 })]);
+    await Promise.all([touch('touchStart', { x, y }), touch('touchMove', { x: x + 70, y: y + 80 })]);
     await touch('touchEnd');
     await expect(page).toHaveURL(/mark_place/);
     expect((await middleOf(page, 'S1')).y).toBeCloseTo(y + 80, -1);
