@@ -11,3 +11,9 @@ interface ImportMeta {
     options: { readonly query: '?raw'; readonly import: 'default' },
   ): Record<string, () => Promise<string>>;
 }
+
+/** A protocol's room, as text (src/tell/kept-room.ts). */
+declare module '*.rooms?raw' {
+  const text: string;
+  export default text;
+}
