@@ -16,32 +16,6 @@ export const leader = 'leader';
 export const notKnown = 'not known';
 export const stateMachine = 'state machine';
 
-export const askVote = 'vote?';
-export const yes = 'yes';
-export const no = 'no';
-export const heartbeat = 'heartbeat';
-export const appendOne = (first: number) => `append ${first}`;
-export const appendMany = (first: number, last: number) => `append ${first}–${last}`;
-export const has = (match: number) => `has entry ${match}`;
-export const refused = 'refused';
-export const done = 'done';
-export const noLeaderKnown = 'no leader known';
-export const askLeader = (leader: string) => `ask ${leader}`;
-export const votesForItself = (who: string, term: number) => `${who} votes for itself in term ${term}`;
-export const votesFor = (who: string, candidate: string, term: number) =>
-  `${who} votes for ${candidate} in term ${term}`;
-export const appendsNoOp = (who: string, index: number, term: number) =>
-  `${who} appends a no-op at index ${index}, term ${term}`;
-export const appends = (who: string, value: string, index: number, term: number) =>
-  `${who} appends ${value} at index ${index}, term ${term}`;
-export const removesEntries = (who: string, from: number) => `${who} removes its entries from index ${from} on`;
-export const knowsCommitted = (who: string, index: number) => `${who} knows that all up to index ${index} is committed`;
-export const appliesNoOp = (who: string, index: number) => `${who} applies a no-op at index ${index}`;
-export const applies = (who: string, value: string, index: number) => `${who} applies ${value} at index ${index}`;
-export const answersRead = (who: string, client: string, index: number) =>
-  `${who} answers a read of ${client} from its state up to index ${index}`;
-export const hasSeen = (who: string, index: number) => `${who} has seen the state up to index ${index}`;
-
 export const acknowledgedLost = (process: string, term: number, operation: string | null, client: string) =>
   `${process} became leader of term ${term} without ${operation}, which ${client} was told is done.`;
 
@@ -91,11 +65,6 @@ export const logsDiffer = (first: string, second: string, term: number, index: n
 export const initialLogsDiffer = (first: string, second: string, term: number, index: number, before: number) =>
   `The initial logs of ${first} and ${second} both have term ${term} at index ${index}, but differ at index ${before}.`;
 
-export const impossibleLogs = 'No run of Raft leads to these initial logs.';
-
-export const impossibleTerms = (holder: string, term: number, rival: string) =>
-  `The initial state is impossible: ${holder} has an entry of term ${term}, yet ${rival} can still win that term.`;
-
 export const notPromised = (reads: string) => `Not promised with reads=${reads}.`;
 export const readGoesBack = (client: string, index: number, seen: number) =>
   `${client} is shown the state up to index ${index}, and has seen it up to ${seen}.`;
@@ -124,21 +93,7 @@ export const isCommitted = (index: number, holders: readonly string[], all: numb
 export const isCommittedAlone = (index: number, holders: readonly string[], all: number, process: string) =>
   say`Entry ${index} is only on ${listOf(holders)}, no majority of ${all}. ${process} commits it anyway, so the next leader may lack it.`;
 
-export const snapshotUpTo = (index: number) => `snapshot 1–${index}`;
-export const takesSnapshot = (who: string, index: number) =>
-  `${who} takes a snapshot of its state up to index ${index}`;
-export const compacts = (who: string, index: number) =>
-  `${who} has saved its snapshot and discards the entries up to index ${index}`;
-export const installs = (who: string, index: number) =>
-  `${who} needs entries that the leader has discarded. It gets a snapshot instead: the state up to index ${index}`;
-export const catchesUp = (who: string, learners: readonly string[]) => `${who} sends its log to ${listOf(learners)}`;
 export const learnerHasNoVote = 'A learner has no vote until it has caught up.';
-export const retires = (who: string) => `${who} steps down: the entry that removes it from the cluster is committed`;
-export const losesMajority = (who: string) => `${who} steps down: no majority has answered it for an election timeout`;
-export const handsOver = (who: string, to: string) => `${who} holds back new requests and hands over to ${to}`;
-export const abortsTransfer = (who: string, to: string) => `${who} goes on leading: ${to} has not taken over in time`;
-export const askPreVote = 'pre-vote?';
-export const timeoutNow = 'timeout now';
 export const isCommittedJointly = (index: number, holders: readonly string[], process: string) =>
   say`Entry ${index} is on ${listOf(holders)}, a majority of the old voters and of the new: ${process} <settled>commits it</settled>.`;
 export const refusesPreVote = (voter: string, process: string) =>
@@ -174,10 +129,6 @@ export const entersJoint = (process: string, old: readonly string[], voters: rea
   say`Joint consensus: ${process} now needs a majority of the old voters ${listOf(old)}, and a majority of the new voters ${listOf(voters)}.`;
 export const snapshot = 'snapshot';
 export const voters = 'voters';
-export const addServer = 'Add to the cluster';
-export const makeLeader = 'Ask the leader to hand over';
-export const removeServer = 'Remove from the cluster';
-
 export const isDeposed = (process: string, old: number, term: number) =>
   say`${process} was the leader of term ${old}. It hears of the newer term ${term} and steps down.`;
 export const splitVote = (count: number, old: number, process: string, term: number) =>
@@ -298,7 +249,6 @@ export const answersByLease = (process: string) =>
 export const answersConfirmed = (process: string) =>
   say`${process} answered only after a majority had confirmed that it is still the leader.`;
 export const stores = 'stores';
-export const valueIs = (value: string) => `value ${value}`;
 export const getsSome = (process: string, index: number, all: number) =>
   say`${process} has fallen behind. The leader sends it the missing entries in batches: it now has ${index} of the ${all} committed ones.`;
 export const missedElection = (process: string, paused: boolean, leader: string, term: number) =>

@@ -2,9 +2,9 @@
 import { stateIn, statesIn } from '../../../core/sim/define/kind.ts';
 import type { ProcessId, Scenario, World } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
-import * as strings from '../strings.ts';
 import { raftProcess } from './machine.ts';
 import { configurationOf, isVoter } from './quorum.ts';
+import * as strings from './strings.ts';
 
 export const ownOperations: readonly OwnOperation[] = [
   { op: 'transfer', takes: { to: 'server' }, example: 'transfer to=S4', hint: 'The leader hands over to this voter.' },

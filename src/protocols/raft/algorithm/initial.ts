@@ -5,11 +5,11 @@ import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
 import { NO_CHANGES } from '../../../core/sim/changes/rule-changes.ts';
 import type { Json } from '../../../core/sim/define.ts';
-import * as strings from '../strings.ts';
 import { isUpToDate } from './election.ts';
 import { append, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';
 import { isQuorum, isVoter } from './quorum.ts';
 import { firstConfiguration, type Persistent } from './state.ts';
+import * as strings from './strings.ts';
 
 const FIELDS = ['term', 'votedFor', 'log'];
 const MAX_ENTRIES = 1000;

@@ -5,7 +5,7 @@ import { type EventsOf, message } from '../../../core/sim/define/messages.ts';
 import { tellGiveUp } from '../../../core/sim/define/tell.ts';
 import { vocabularyOf } from '../../../core/sim/define/vocabulary.ts';
 import type { OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
-import * as strings from '../strings.ts';
+import * as strings from './strings.ts';
 
 /** What a client asks of the state machine; a type, not an interface, so that it is JSON to the compiler. */
 export type Command = {

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
 import { detailOf, messageOf } from '../algorithm/messages.ts';
-import { knowsCommitted, removesEntries, votesFor } from '../strings.ts';
+import { knowsCommitted, removesEntries, votesFor } from '../algorithm/strings.ts';
 import * as strings from './strings.ts';
 
 export function tellEvent(event: TraceEvent, trace: Trace): string | undefined {

@@ -16,6 +16,7 @@ import { raftProcess } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
 import { configurationAt, voterCount } from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, keepsVote, type RaftContext } from '../algorithm/state.ts';
+import * as captions from '../algorithm/strings.ts';
 import * as strings from '../strings.ts';
 import { votesOf } from './describe.ts';
 import { COMPACTED, isInitial, labelOf } from './entry-words.ts';
@@ -72,7 +73,7 @@ function refusalByTerm(send: EventId, trace: Trace): string | undefined {
   const vote = payloadAt('RequestVoteReply', trace, send) ?? payloadAt('PreVoteReply', trace, send);
   const reply = append?.success === false ? append : vote?.granted === false ? vote : undefined;
   if (reply === undefined || reply.term <= (termIn(trace.extra(trace.cause(send))) ?? Infinity)) return undefined;
-  return strings.inTerm(append ? strings.refused : strings.no, reply.term);
+  return strings.inTerm(append ? captions.refused : captions.no, reply.term);
 }
 
 export function heldCaption(caption: string, payload: unknown): string {

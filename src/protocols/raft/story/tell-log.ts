@@ -36,6 +36,7 @@ import {
   replicatedIndex,
 } from '../algorithm/replication.ts';
 import { keepsLog, type RaftContext } from '../algorithm/state.ts';
+import * as captions from '../algorithm/strings.ts';
 import { noOp } from '../figures/log-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, needsMajority } from './assumed.ts';
@@ -86,7 +87,7 @@ export function ofAppend(at: AtStep<Entered>): Telling | undefined {
   const focus = { chain: 1, key: 'AppendEntries' };
   if (!needsMajority(serverIn(world(), who), 'copies'))
     return {
-      text: say`${strings.appends(who, value, detail.index, detail.term)}.`,
+      text: say`${captions.appends(who, value, detail.index, detail.term)}.`,
       title: strings.titleAppends(who),
       focus,
     };

@@ -12,6 +12,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { type AppendEntriesReply, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
+import * as captions from '../algorithm/strings.ts';
 import { isAboutReads } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
 import { serverIn } from './cluster.ts';
@@ -42,14 +43,14 @@ export const tell = narration<typeof messages, typeof steps>({
     append: (at) => aboutLog(at, ofAppend(at)),
     commit: (at) => aboutLog(at, ofCommit(at)),
     truncate: (at) => aboutLog(at, ofDeposedLog(at) ?? ofTruncation(at)),
-    compact: ({ who, detail }) => plainly(strings.compacts(who, detail.index), strings.titleCompacted),
+    compact: ({ who, detail }) => plainly(captions.compacts(who, detail.index), strings.titleCompacted),
     install: ({ who, detail }) => ({
-      ...plainly(strings.installs(who, detail.index), strings.titleInstalled),
+      ...plainly(captions.installs(who, detail.index), strings.titleInstalled),
       weight: 'key',
       focus: { chain: 1, effects: false },
     }),
     'catch-up': ({ who, detail, world }) => {
-      const told = plainly(strings.catchesUp(who, detail.learners), strings.titleLearner);
+      const told = plainly(captions.catchesUp(who, detail.learners), strings.titleLearner);
       const obstacles = tellObstacles(world(), who, detail.learners);
       if (obstacles !== '') {
         const plain = joined([told.text, obstacles]);
@@ -59,8 +60,8 @@ export const tell = narration<typeof messages, typeof steps>({
       return { ...told, text: joined([told.text, strings.learnerHasNoVote]), assumes: [isCaughtUp], plain: told.text };
     },
     'step-down': ofStepDown,
-    transfer: ({ who, detail }) => plainly(strings.handsOver(who, detail.to), strings.titleHandOver),
-    'abort-transfer': ({ who, detail }) => plainly(strings.abortsTransfer(who, detail.to), strings.titleLeads(who)),
+    transfer: ({ who, detail }) => plainly(captions.handsOver(who, detail.to), strings.titleHandOver),
+    'abort-transfer': ({ who, detail }) => plainly(captions.abortsTransfer(who, detail.to), strings.titleLeads(who)),
     'give-up': ofRetry,
   },
   arrivals: {
@@ -88,7 +89,7 @@ function aboutLog({ scenario }: Occasion, telling: Telling | undefined): Telling
 
 function ofStepDown({ who, detail, event, world }: AtStep<{ readonly reason: string }>): Telling {
   const { commitIndex, self } = serverIn(world(), who);
-  const clause = detail.reason === 'removed' ? strings.retires(who) : strings.losesMajority(who);
+  const clause = detail.reason === 'removed' ? captions.retires(who) : captions.losesMajority(who);
   const counted = {
     type: 'AppendEntriesReply',
     from: inReach(world(), who, self.peers),

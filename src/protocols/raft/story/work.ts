@@ -36,6 +36,7 @@ import {
 } from '../algorithm/quorum.ts';
 import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
 import type { RaftContext } from '../algorithm/state.ts';
+import * as captions from '../algorithm/strings.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
@@ -140,7 +141,7 @@ function waitInCluster(process: ProcessId, world: World, { scenario, trace }: Ru
     if (index === commitIndex)
       return learners.length > 0
         ? {
-            text: joined([say`${strings.catchesUp(id, learners)}.`, strings.learnerHasNoVote]),
+            text: joined([say`${captions.catchesUp(id, learners)}.`, strings.learnerHasNoVote]),
             assumes: [isCaughtUp],
             needs: learners,
           }
