@@ -48,7 +48,7 @@ function defectsOf(picture) {
   const isDrawn = ({ send, from, to }) =>
     focus.some((one) => one.message?.send === send && one.arrow.length > 0) ||
     focus.some((one) => one.count > 1 && one.from === from && one.to === to) ||
-    flights.some(({ message, isFaint }) => message.send === send && !isFaint);
+    flights.some(({ message }) => message.send === send);
   const isSample = input.world.drawnOneIn > 1 && picture.ground.some(({ text }) => /^1 in \d+/.test(text));
   const isDashed = ({ arrow }) => arrow.some(({ dash, opacity = 1 }) => dash && opacity > 0.7);
   const undrawn = [

@@ -38,6 +38,7 @@ export const lateMessage = (words: string) => `late: ${words}`;
 export const waitingMessage = (message: string) => `${message} (waits)`;
 export const messageCount = (count: number) => `${count} ${count === 1 ? 'message' : 'messages'}`;
 export const alsoUnderWay = (messages: string) => `not drawn, but on the way: ${messages}`;
+export const otherMessage = 'another message';
 export const routineMessage = 'routine message';
 export const oneIn = (count: number) => `1 in ${count} messages is drawn`;
 export const noMessage = 'no message';

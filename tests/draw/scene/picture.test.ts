@@ -35,10 +35,9 @@ describe('the renderer', () => {
       ['3 write, token 34', 'role-leading', 'surface'],
       ['4 write, token 33', 'accent', 'accent'],
       ['5 write refused', 'fault', 'surface'],
-      // It travels too, but is no step of the sentence.
-      ['lease denied', 'muted', 'surface'],
     ]);
-    expect(flights).toEqual([]);
+    // It travels too, but this prepared slide is not about it.
+    expect(flights).toMatchObject([{ isFaint: true, message: { words: 'lease denied' } }]);
   });
 
   it('draws a silence, and ends a message at a crashed process without calling it lost', () => {

@@ -3,7 +3,7 @@
 import type { Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
-import { line, type Shape } from '../../shapes.ts';
+import { line, path, rounded, type Shape } from '../../shapes.ts';
 import { pointOn, type Track, trackThrough, upTo } from '../../track.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
 import { drawArrow, drawCross, headRoom } from './arrow.ts';
@@ -24,16 +24,14 @@ export interface RoutedArrow extends FocusArrow {
 /** Stroke widths at font size 14. */
 export const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
 const PAST_WIDTHS = { key: 2.4, chain: 1.5, sibling: 1 };
-/** A message that has just been sent is drawn this far along its way, so that its arrow can be seen. */
-export const HEAD_START = 0.35;
-/** The part of its way that a message has not travelled. */
+/** A message that has just been sent is drawn this far along its way, so that it is clear of its sender. */
+const HEAD_START = 0.25;
+/** The way that a lost or overdue message has not travelled. */
 const REST = { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 };
-/** The same for a message that still travels, whose receiver must be plain to see. */
-const AHEAD = { strokeWidth: 1.8, dash: '1 4', opacity: 0.6 };
+/** Of the way ahead of a message that still travels. */
+const AHEAD_OPACITY = 0.45;
 /** The share of its way that a lost or overdue message is drawn. */
 const PART_WAY = 0.7;
-/** The head of a message that travels towards a wall stays this far from it. */
-const WALL_GAP = 8;
 export const CROSS = 6;
 const SMALL_CROSS = 4.5;
 
@@ -67,7 +65,7 @@ export function reachedShare(progress: number): number {
   return HEAD_START + (1 - HEAD_START) * progress;
 }
 
-/** Solid has ended. Dashed is on its way, and has come as far as its head. */
+/** Solid has ended. Dashed is on its way, and has come as far as its dot. */
 export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
   const { fate, weight, progress, isPast } = arrow;
   const track = trackThrough(arrow.points);
@@ -84,21 +82,28 @@ export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
     ? [drawCross(pointOn(track, end), (weight === 'sibling' ? SMALL_CROSS : CROSS) * unit)]
     : [];
   if (progress !== undefined) {
-    const share = Math.max(end * reachedShare(progress), (2 * headRoom(strokeWidth)) / track.length);
-    const rest = isStopped(arrow)
-      ? [line(track.points, { ...AHEAD, stroke: color })]
-      : drawArrow(track.points, color, AHEAD);
-    const part = upTo(
-      track,
-      Math.min(share, isStopped(arrow) ? end - Math.min(end / 2, WALL_GAP / track.length) : end),
-    );
-    const travelled = drawArrow(part, color, paint);
-    // Close to a wall there is no room for a head.
-    return [...rest, ...cross, ...(travelled.length > 0 ? travelled : [line(part, { ...paint, stroke: color })])];
+    const ahead = { ...paint, opacity: AHEAD_OPACITY };
+    const radius = 2.4 * unit + strokeWidth / 1.5;
+    const last = Math.max(end / 2, end - (headRoom(strokeWidth) + radius) / track.length);
+    const share = Math.min(end * reachedShare(progress), last);
+    return [
+      ...(isStopped(arrow)
+        ? [line(upTo(track, end), { ...ahead, stroke: color })]
+        : drawArrow(track.points, color, ahead)),
+      ...cross,
+      line(upTo(track, share), { ...paint, stroke: color }),
+      drawMark(pointOn(track, share), radius, color),
+    ];
   }
   const way = upTo(track, end);
   const rest = end < 1 && fate !== 'crashed' ? drawArrow(track.points, color, REST) : [];
   // A message that was never sent has no arrowhead, to distinguish it from a real one.
   const hasHead = cross.length === 0 && fate !== 'silent';
   return [...rest, ...(hasHead ? drawArrow(way, color, paint) : [line(way, { ...paint, stroke: color })]), ...cross];
+}
+
+/** It is a path, so that the page can move it as it moves the line. */
+function drawMark({ x, y }: Point, radius: number, color: Color): Shape {
+  const half = (sign: number) => `a${rounded(radius)} ${rounded(radius)} 0 0 1 ${sign * 2 * rounded(radius)} 0`;
+  return path(`M${rounded(x - radius)} ${rounded(y)}${half(1)}${half(-1)}z`, { fill: color });
 }

@@ -7,7 +7,7 @@ import { circle, line, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import { foldedFlights, inSteps, progressAt } from '../input/flights.ts';
 import { type Message, messageUnderWay } from '../input/messages.ts';
-import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import { isAtRest, isPreparedSlide, type SceneInput } from '../input/scene-input.ts';
 import { isUntold } from '../input/travelling-arrows.ts';
 import { drawArrow, drawPill, headRoom, pillSize } from './arrow.ts';
 import { reachedShare } from './arrow-line.ts';
@@ -16,7 +16,7 @@ import { isClear, type Occupied } from './labels.ts';
 
 export interface DrawnFlight {
   readonly message: Message;
-  /** A routine message: a small grey dot. */
+  /** A small grey dot: a routine message, or one that a prepared slide is not about. */
   readonly isFaint?: boolean;
   readonly track: Track;
   /** Where on its track a held message stands, from 0 to 1. */
@@ -77,7 +77,7 @@ export function drawFlights(
   const dots = ways
     .filter((way) => !held.includes(way))
     .map(({ message, track, isCarried }): DrawnFlight => {
-      if (message.isRoutine)
+      if (message.isRoutine || isPreparedSlide(input))
         return {
           message,
           track,
@@ -101,7 +101,7 @@ function carrierOf({ from, to }: Message, focus: readonly DrawnFocus[]): DrawnFo
 function messagesOf(input: SceneInput): readonly Message[] {
   const { run, world, content, upcoming = [], isInteractive, hidesNotes } = input;
   const isLeftOut = ({ isRoutine, waitsAt }: Message) =>
-    isAtRest(input) && waitsAt !== 'link' && (hidesNotes || (isRoutine && !isInteractive));
+    isAtRest(input) && waitsAt !== 'link' && (hidesNotes || (isRoutine && (!isInteractive || isPreparedSlide(input))));
   return [...foldedFlights(world.drawnFlights, world.undelivered).map(({ flight }) => flight), ...upcoming]
     .filter((flight) => isUntold(input, flight))
     .map((flight) => messageUnderWay(run, content.named, flight))

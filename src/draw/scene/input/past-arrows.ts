@@ -12,6 +12,9 @@ import { isNotable } from '../../../story/notable.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import type { FocusArrow } from './focus-arrows.ts';
 
+/** With more arrows than these, a crashed process looks busy. */
+const MAX_AT_CRASHED = 4;
+
 /** Both directions of a link give way together, so that no reply is left without its request. */
 export function withoutOutdated(
   arrows: readonly FocusArrow[],
@@ -39,7 +42,7 @@ function renumbered(arrows: readonly FocusArrow[]): readonly FocusArrow[] {
   return arrows.map((arrow) => (arrow.step ? { ...arrow, step: steps.indexOf(arrow.step) + 1 } : arrow));
 }
 
-/** At the moment itself: the links of a process that has crashed since, unless the sentence is about it or them. */
+/** At the moment itself: the links of a busy process that has crashed since, unless the sentence is about it or them. */
 function forgottenLinks(
   arrows: readonly FocusArrow[],
   run: Simulation,
@@ -47,7 +50,10 @@ function forgottenLinks(
   world: World,
 ): ReadonlySet<string> {
   const named = aboutOf(run, moment).processes;
-  const crashed = world.processes.filter(({ id, status }) => status === 'crashed' && !named.includes(id));
+  const countAt = (id: string) => arrows.filter(({ from, to }) => id === from || id === to).length;
+  const crashed = world.processes.filter(
+    ({ id, status }) => status === 'crashed' && !named.includes(id) && countAt(id) > MAX_AT_CRASHED,
+  );
   const links = group(arrows, ({ from, to }) => pairKey(from, to));
   const isSpare = ({ from, to, weight, fate, tone }: FocusArrow) =>
     weight !== 'key' && fate === 'arrived' && !tone && crashed.some(({ id }) => id === from || id === to);

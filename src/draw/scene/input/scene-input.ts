@@ -7,6 +7,7 @@ import type { Flight, World } from '../../../core/sim/world.ts';
 import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
 import { type About, aboutOf } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
+import { originOf } from '../../../story/origin.ts';
 import { type Content, contentOf } from './content.ts';
 import { type FocusArrow, focusArrows } from './focus-arrows.ts';
 import { beforeLastChange } from './messages.ts';
@@ -63,7 +64,8 @@ export function sceneInputOf(
   const content = contentOf(simulation, world, figure);
   const focus = focusArrows(simulation, content.named, moment, world);
   // Among phases, as on the timeline, each arrow stands at its own time.
-  const isTimeless = moment !== undefined && content.scene.phases === undefined;
+  const givesWay =
+    moment !== undefined && !content.scene.phases && !isPreparedSlide({ run: simulation, moment, world });
   return {
     run: simulation,
     world,
@@ -73,7 +75,7 @@ export function sceneInputOf(
     about: aboutOf(simulation, moment),
     figure,
     only: visibleProcesses(simulation.trace, visibilityIn(moment)),
-    focus: isTimeless ? withoutOutdated(focus, simulation, moment, world) : focus,
+    focus: givesWay ? withoutOutdated(focus, simulation, moment, world) : focus,
   };
 }
 
@@ -93,6 +95,11 @@ export function isPartitionTold({ about }: SceneInput): boolean {
 }
 
 /** The run is paused exactly on a moment. */
-export function isAtRest({ upcoming, moment, world }: SceneInput): boolean {
+export function isAtRest({ upcoming, moment, world }: Pick<SceneInput, 'upcoming' | 'moment' | 'world'>): boolean {
   return upcoming === undefined && moment?.at === world.at;
+}
+
+/** It rests on a moment of a gallery run, before any edit. There the author has chosen the arrows. */
+export function isPreparedSlide(input: Pick<SceneInput, 'run' | 'upcoming' | 'moment' | 'world'>): boolean {
+  return isAtRest(input) && !input.world.isHeld && input.world.at < originOf(input.run).firstEditAt;
 }

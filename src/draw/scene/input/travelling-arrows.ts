@@ -8,15 +8,16 @@ import { marksOfHits } from '../../../story/moments/fault-messages.ts';
 import { foldedFlights, progressAt, type Shown, unreadIn } from './flights.ts';
 import { type FocusArrow, wordsOfArrow } from './focus-arrows.ts';
 import { messageUnderWay } from './messages.ts';
-import { areEndsShown, isAtRest, type SceneInput } from './scene-input.ts';
+import { areEndsShown, isAtRest, isPreparedSlide, type SceneInput } from './scene-input.ts';
 
 /** With more busy directions, labels could not be told apart, and the messages are drawn as dots. */
 const MAX_ARROWS = 20;
 /** More messages on one arrow are counted instead of named. */
 const MAX_NAMED = 2;
 
-/** Phases and charts draw every message at its own time, so they get no further arrows. */
+/** Phases and charts draw every message at its own time, and a prepared slide has only dots for the others. */
 export function withTravelling(input: SceneInput): SceneInput {
+  if (isPreparedSlide(input)) return input;
   const { world, content, hidesNotes } = input;
   const hasOwnArrows = !world.isHeld && (content.scene.phases ?? content.scene.plots) !== undefined;
   // A lesson may ask for the very message that has just been sent.

@@ -11,7 +11,7 @@ import { claimPlace, placesAcross } from '../elements/labels.ts';
 import { ROUTINE_DOT } from '../elements/travelling.ts';
 import { foldedFlights } from '../input/flights.ts';
 import { wordsOfMessage } from '../input/messages.ts';
-import type { SceneInput } from '../input/scene-input.ts';
+import { isPreparedSlide, type SceneInput } from '../input/scene-input.ts';
 import { isRoutineFlight, isUntold } from '../input/travelling-arrows.ts';
 import type { Picture } from '../picture.ts';
 import { occupiedIn } from './with-reason.ts';
@@ -84,7 +84,7 @@ function entriesOf(picture: Picture, input: SceneInput): readonly Entry[] {
     ...(isSample
       ? [{ words: strings.oneIn(world.drawnOneIn), icon: () => [], isNeeded: true as const }]
       : undrawnEntry(picture, input)),
-    ...(hasDots ? [ROUTINE] : []),
+    ...(hasDots ? [isPreparedSlide(input) ? { ...ROUTINE, words: strings.otherMessage } : ROUTINE] : []),
     ...(hasArrows ? [UNDER_WAY] : []),
   ];
 }

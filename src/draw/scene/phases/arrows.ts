@@ -8,6 +8,7 @@ import type { RoutedArrow } from '../elements/arrow-line.ts';
 import { progressAt } from '../input/flights.ts';
 import { messageUnderWay, sentMessage } from '../input/messages.ts';
 import { partitionsAt, separates } from '../input/partitions.ts';
+import { isPreparedSlide } from '../input/scene-input.ts';
 import type { Arrow, Stop } from './bands.ts';
 import { lanesBelowWalls } from './lanes.ts';
 import { edgeAfter, type Grid } from './layout.ts';
@@ -123,6 +124,8 @@ function styleOf({ input, bands }: Story, arrow: Arrow, end: number | undefined)
     (isBad || fate === 'lost' ? 'fault' : focused ? undefined : 'muted');
   const { tone, mark } = focused ?? {};
   const words = mark === undefined ? '' : (focused?.words ?? '');
-  const progress = flight && fate === 'under way' && { progress: progressAt(message, world.at) };
+  const progress = flight &&
+    fate === 'under way' &&
+    !isPreparedSlide(input) && { progress: progressAt(message, world.at) };
   return { from, to, message, fate, weight, color, tone, mark, step: undefined, words, ...progress };
 }

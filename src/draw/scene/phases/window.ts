@@ -4,6 +4,7 @@ import { greatest, sum } from 'd3';
 import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
 import { isSlide } from '../../../story/moments/fit.ts';
 import { originOf } from '../../../story/origin.ts';
+import { isPreparedSlide } from '../input/scene-input.ts';
 import type { Band } from './bands.ts';
 import { BRIEF_BANDS } from './essentials.ts';
 import { mayShowBand, type Story } from './story.ts';
@@ -86,6 +87,7 @@ function faultBands({ input: { run, about, world }, bands, stops }: Story): read
 
 /** Those with a message on its way, the latest first. */
 function busyBands({ input, bands }: Story): readonly number[] {
+  if (isPreparedSlide(input)) return [];
   const sends = new Set(input.world.drawnFlights.map(({ send }) => send));
   return bands.flatMap(({ index, arrows }) => (arrows.some(({ send }) => sends.has(send.id)) ? index : [])).reverse();
 }
