@@ -31,10 +31,12 @@ export function withTravelling(input: SceneInput): SceneInput {
 /** One arrow for each direction of a link. It belongs to the oldest message, and its label tells all of them. */
 function untoldArrows(input: SceneInput): readonly FocusArrow[] {
   const { run, world, content, moment, upcoming = [] } = input;
+  const wanted = (flights: readonly Flight[]) =>
+    flights.filter((one) => one.waitsAt !== 'link' && !isRoutineFlight(input, one) && isUntold(input, one));
   const all = [
-    ...foldedFlights(world.flights, [...world.undelivered, ...unreadIn(world)]),
-    ...upcoming.map((flight) => ({ flight, behind: 0 })),
-  ].filter(({ flight }) => flight.waitsAt !== 'link' && !isRoutineFlight(input, flight) && isUntold(input, flight));
+    ...foldedFlights(wanted(world.flights), wanted([...world.undelivered, ...unreadIn(world)])),
+    ...wanted(upcoming).map((flight) => ({ flight, behind: 0 })),
+  ];
   const links = group(all, ({ flight }) => `${flight.from} ${flight.to}`);
   if (links.size === 0 || links.size > MAX_ARROWS) return [];
   const marks = marksOfHits({ ...run, trace: run.trace.prefix(world.events) }, moment ?? {});
