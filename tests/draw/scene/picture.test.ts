@@ -13,6 +13,7 @@ import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { galleryRun, mended, runText } from '../../support/gallery-run.ts';
+import { pageScene } from '../../support/page-scene.ts';
 import { SIZES } from '../../support/scenes.ts';
 
 const words = (shapes: readonly Shape[] = []) =>
@@ -36,7 +37,11 @@ describe('the renderer', () => {
       ['4 write, token 33', 'accent', 'accent'],
       ['5 write refused', 'fault', 'surface'],
     ]);
-    // It travels too, but this prepared slide is not about it.
+    expect(flights).toEqual([]);
+  });
+
+  it('shows on the page, as a dot, a message that a prepared slide is not about', () => {
+    const { flights } = pageScene(galleryRun('fencing/figure-8-5'), 3_203_650, SIZES.laptop);
     expect(flights).toMatchObject([{ isFaint: true, message: { words: 'lease denied' } }]);
   });
 

@@ -15,7 +15,7 @@ import {
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { LinkState } from '../../../core/sim/world.ts';
 import { line, type Shape } from '../../shapes.ts';
-import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
+import { distanceToTrack, pointOn, type Track, trackOf, trackThrough, upTo } from '../../track.ts';
 import type { Run } from '../input/content.ts';
 import { areSeparated, isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
@@ -24,7 +24,7 @@ import { pairKey } from '../needs/space-needs.ts';
 import { type Board, fromCardToCard } from './arrow.ts';
 import { drawFaultLabel, faultLabelSize } from './fault-label.ts';
 import type { DrawnFocus } from './focus.ts';
-import { claimPlace, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
+import { claimPlace, isFree, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
 
 export interface DrawnLink {
   /** The endpoint that comes first in the scenario. */
@@ -53,7 +53,9 @@ const MAX_LABELS = 2;
 const NEAR_CROSS = 24;
 export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
 const FAULTY_LINK = { stroke: 'fault', strokeWidth: 5, opacity: 0.25 } as const;
-const BAR = { stroke: 'fault', strokeWidth: 3.5 } as const;
+const BAR = { stroke: 'fault', strokeWidth: 3 } as const;
+/** The share of a cut link that is left at each end. */
+const STUB = 0.33;
 
 interface LinkOptions {
   readonly board: Board;
@@ -154,14 +156,14 @@ function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): Label
     return { shapes, way: trackThrough(lost.points), cross: lost.cross && centreOf(lost.cross), others };
   }
   if (oneWay === undefined) return { shapes, way: track, others: focus.filter((one) => !onLink.includes(one)) };
-  const way = directed(link, oneWay);
+  const way = besideArrows(directed(link, oneWay).points, occupied, focus);
   const cross = pointOn(way, CROSS.share);
   occupied.labels.push(boxAt(cross, CROSS));
   return {
     shapes: drawFaultyLine(way, strings.cutOneWay),
     way,
     cross,
-    others: focus.filter((one) => !onLink.includes(one)),
+    others: focus,
   };
 }
 
@@ -170,20 +172,22 @@ export function directed({ from, track }: Link, oneWay: LinkState): Track {
   return oneWay.from === from ? track : trackThrough(track.points.toReversed());
 }
 
-/** A tinted band, since dashes and thin lines are messages. A cut has a bar across, and one way a chevron before that. */
+/** A tinted band, since dashes and thin lines are messages. A cut breaks it. One way, it has a bar behind a chevron. */
 export function drawFaultyLine(way: Track, fault: string): readonly Shape[] {
-  const isOneWay = fault === strings.cutOneWay;
-  const share = isOneWay ? CROSS.share : 0.5;
-  const at = (back: number, side: number) => {
-    const { x, y } = pointOn(way, share - back / way.length);
-    const aside = asideOf(pointOn(way, share - 0.02), pointOn(way, share), side);
+  const at = (share: number, side: number) => {
+    const { x, y } = pointOn(way, share);
+    const aside = asideOf(pointOn(way, share - 0.02), { x, y }, side);
     return { x: x + aside.x, y: y + aside.y };
   };
-  return [
-    line(way.points, FAULTY_LINK),
-    ...(isOneWay || fault === strings.cut ? [line([at(0, -CROSS.arm), at(0, CROSS.arm)], BAR)] : []),
-    ...(isOneWay ? [line([at(11, -5), at(5, 0), at(11, 5)], { ...BAR, strokeWidth: 2 })] : []),
-  ];
+  const bar = (share: number) => line([at(share, -CROSS.arm), at(share, CROSS.arm)], BAR);
+  if (fault === strings.cut) {
+    const stubs = [way, trackThrough(way.points.toReversed())].map((one) => line(upTo(one, STUB), FAULTY_LINK));
+    return [...stubs, bar(STUB), bar(1 - STUB)];
+  }
+  const band = line(way.points, FAULTY_LINK);
+  if (fault !== strings.cutOneWay) return [band];
+  const [base = 0, tip = 0] = [11, 5].map((back) => CROSS.share - back / way.length);
+  return [band, bar(CROSS.share), line([at(base, -5), at(tip, 0), at(base, 5)], { ...BAR, strokeWidth: 2 })];
 }
 
 /** The places that are nearer to `way` than to other arrows, and next to its cross if it has one. */
@@ -195,6 +199,24 @@ function labelPlaces(size: Size, { way, cross, others }: LabelTarget): readonly 
   return [...atCross, ...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
     .filter((box) => gapOf(box) < NEAR_CROSS && isOwn(centreOf(box)))
     .sort((a, b) => gapOf(a) - gapOf(b));
+}
+
+/**
+ * Shifts a link sideways until its bar is clear of the arrows, which may pass in the other direction. It must not
+ * come so near to an arrow's label that the label seems to be its own.
+ */
+function besideArrows(points: readonly Point[], occupied: Occupied, focus: readonly DrawnFocus[]): Track {
+  const track = trackThrough(points);
+  const shifted = [0, -15, 15, -26, 26].map((by) => {
+    const aside = asideOf(pointOn(track, 0), pointOn(track, 1), by);
+    return trackThrough(points.map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y })));
+  });
+  const takesLabel = (one: Track) =>
+    focus.some(({ shapes, box, points: own }) => {
+      const gapTo = (way: Track) => distanceToTrack(centreOf(box), way);
+      return shapes.length > 0 && gapTo(one) < Math.min(gapTo(track), gapTo(trackThrough(own)));
+    });
+  return shifted.find((one) => isFree(boxAt(pointOn(one, CROSS.share), CROSS), occupied) && !takesLabel(one)) ?? track;
 }
 
 /** The direction that is cut, if the other one works. */

@@ -97,11 +97,13 @@ function carrierOf({ from, to }: Message, focus: readonly DrawnFocus[]): DrawnFo
   return focus.find((one) => one.isUntold && one.from === from && one.to === to);
 }
 
-/** A slide leaves routine messages out, and a lesson's question all but the held ones. */
+/** At a moment, a file has no routine messages. A lesson's question and the file of a prepared slide have only held ones. */
 function messagesOf(input: SceneInput): readonly Message[] {
   const { run, world, content, upcoming = [], isInteractive, hidesNotes } = input;
-  const isLeftOut = ({ isRoutine, waitsAt }: Message) =>
-    isAtRest(input) && waitsAt !== 'link' && (hidesNotes || (isRoutine && (!isInteractive || isPreparedSlide(input))));
+  const isLeftOut = ({ isRoutine, waitsAt }: Message) => {
+    if (!isAtRest(input) || waitsAt === 'link') return false;
+    return hidesNotes || (isPreparedSlide(input) ? isRoutine || !isInteractive : isRoutine && !isInteractive);
+  };
   return [...foldedFlights(world.drawnFlights, world.undelivered).map(({ flight }) => flight), ...upcoming]
     .filter((flight) => isUntold(input, flight))
     .map((flight) => messageUnderWay(run, content.named, flight))

@@ -97,7 +97,7 @@ function undrawnEntry({ focus, flights, frame }: Picture, input: SceneInput): re
     .map(({ flight }) => flight)
     .filter((one) => !drawn.has(one.send) && !isRoutineFlight(input, one) && isUntold({ ...input, focus: [] }, one));
   const [first, second] = undrawn;
-  if (first === undefined || hidesNotes) return [];
+  if (first === undefined || hidesNotes || (isPreparedSlide(input) && !input.isInteractive)) return [];
   const name = (id: string) => nameOf(content.named, id);
   const named = `${wordsOfMessage(run, content.named, first.send)} (${name(first.from)} → ${name(first.to)})`;
   const fits = ICON + textWidth(strings.alsoUnderWay(named), FONTS.label) < frame.width * WIDEST;

@@ -2,7 +2,7 @@
 
 import { least, range } from 'd3';
 import { centreOf, distanceToBox, type Point } from '../../../core/base/geometry.ts';
-import { circle, labelled, line, type Shape } from '../../shapes.ts';
+import { labelled, line, type Shape } from '../../shapes.ts';
 import { distanceToTrack, pointOn, trackThrough } from '../../track.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
 import type { Picture } from '../picture.ts';
@@ -29,6 +29,6 @@ function drawTie({ box, points, color, shapes }: DrawnFocus): readonly Shape[] {
   const track = trackThrough(points);
   const feet = range(0.15, 0.71, 0.05).map((share) => pointOn(track, share));
   const foot = least(feet, (point) => distanceToBox(point, box)) ?? centreOf(box);
-  const tie = [line([centreOf(box), foot], { stroke: color, strokeWidth: 1.2 }), circle(foot, 3, { fill: color })];
+  const tie = [line([centreOf(box), foot], { stroke: color, strokeWidth: 1.2 })];
   return labelled(shapes[0]?.label ?? '', tie);
 }
