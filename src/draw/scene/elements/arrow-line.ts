@@ -105,5 +105,5 @@ export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
 /** It is a path, so that the page can move it as it moves the line. */
 function drawMark({ x, y }: Point, radius: number, color: Color): Shape {
   const half = (sign: number) => `a${rounded(radius)} ${rounded(radius)} 0 0 1 ${sign * 2 * rounded(radius)} 0`;
-  return path(`M${rounded(x - radius)} ${rounded(y)}${half(1)}${half(-1)}z`, { fill: color });
+  return path(`M${rounded(x - radius)} ${rounded(y)}${half(1)}${half(-1)}z`, { fill: color, isHead: true });
 }
