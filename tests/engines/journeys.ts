@@ -520,6 +520,8 @@ describe.each(chosen)('%s', (_, start) => {
     await engine.evaluate(
       `void dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [new File([${diagram}], 'a.mmd')] } }))`,
     );
+    // The first press rings the concurrent events, and the second opens the menu.
+    await hand.press('[data-part="dot"][aria-label*="naps"] rect');
     await hand.press('[data-part="dot"][aria-label*="naps"] rect');
     expect(await hand.text('[role="dialog"] summary')).toContain('Concurrent with 2 events');
   });
