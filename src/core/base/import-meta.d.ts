@@ -15,5 +15,6 @@ interface ImportMeta {
 /** A protocol's room, as text (src/tell/kept-room.ts). */
 declare module '*.rooms?raw' {
   const text: string;
+  // biome-ignore lint/style/noDefaultExport: Vite gives a file's text as its default export
   export default text;
 }
