@@ -3,6 +3,7 @@
 import { type Box, padded } from '../core/base/geometry.ts';
 import { memoize } from '../core/base/memoize.ts';
 import type { ProcessId } from '../core/model/scenario.ts';
+import { linesFor } from '../core/sim/changes/rule-lines.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { keyDecision } from '../story/moments/decision-telling.ts';
 import type { Moment } from '../story/moments/moment.ts';
@@ -49,16 +50,16 @@ export function reasonAt(
   openRule?: string,
   named: NamedRun = run,
 ): Reason | undefined {
-  const { rules } = run.scenario;
-  if (rules === undefined && openRule === undefined) return undefined;
+  if (run.scenario.rules === undefined && openRule === undefined) return undefined;
   const reason = reasonOf(run, moment);
-  if (reason === undefined || (reason.rule !== openRule && rules?.[reason.rule] === undefined)) return undefined;
+  if (reason === undefined || (reason.rule !== openRule && !(reason.rule in linesFor(run.scenario, reason.process))))
+    return undefined;
   return { ...reason, words: withNames(named, reason.words) };
 }
 
 function findReason(run: Simulation, moment: Moment): RuleReason | undefined {
   const decision = keyDecision(run, moment);
-  const words = decision && plainReason(decision, run.scenario.rules?.[decision.rule.id] !== undefined);
+  const words = decision && plainReason(decision, decision.rule.id in linesFor(run.scenario, decision.process));
   if (!words || words.length > LONGEST) return undefined;
   const isFault = decision.result === false || decision.departs;
   return { rule: decision.rule.id, process: decision.process, words, tone: isFault ? 'fault' : 'calm' };

@@ -10,6 +10,7 @@ import { layer } from '../draw/drawing.ts';
 import type { Shade } from '../draw/palette.ts';
 import { text } from '../draw/shapes.ts';
 import { FONTS, type Font, wrapped } from '../draw/text.ts';
+import { type ChangedRule, changedRules } from '../story/departures.ts';
 import { type PrintedSection, printedListing } from '../story/printed-listing.ts';
 import { onSurface } from './illustrator.ts';
 import { DECK } from './slide-layout.ts';
@@ -39,7 +40,9 @@ export function ruleSlides(
   link: string | undefined,
 ): readonly Slide[] {
   const followed = protocol.listing?.filter((section) => sectionLacks(section, scenario, protocol) === undefined);
-  const pages = chunks(inColumns(printedListing(followed, changesIn(scenario, protocol)).map(rowsOf)), 2);
+  const own = changedRules({ protocol, scenario }).filter(({ owner }) => owner !== undefined);
+  const sections = printedListing(followed, changesIn(scenario, protocol)).map((section) => rowsOf(section, own));
+  const pages = chunks(inColumns(sections), 2);
   return pages.map((columns, page) => {
     const shapes = columns.flatMap((rows, column) =>
       rows.map(({ words, font, color, indent }, row) =>
@@ -53,7 +56,8 @@ export function ruleSlides(
   });
 }
 
-function rowsOf({ heading, lines }: PrintedSection): readonly Row[] {
+/** `own`: the lines that are for one process. */
+function rowsOf({ heading, lines }: PrintedSection, own: readonly ChangedRule[]): readonly Row[] {
   const rows = (whole: string, style: Omit<Row, 'words'>) =>
     wrapped(whole, style.font, WIDTH - style.indent).map((words) => ({ ...style, words }));
   return [
@@ -63,6 +67,9 @@ function rowsOf({ heading, lines }: PrintedSection): readonly Row[] {
       ...(rule?.isChanged
         ? rows(`${changedRule} ${rule.expression}`, STYLES.changed)
         : rows(rule?.expression ?? '', STYLES.expression)),
+      ...own
+        .filter(({ id }) => id === rule?.id)
+        .flatMap(({ owner, expression }) => rows(`${owner}: ${expression}`, STYLES.changed)),
     ]),
   ];
 }

@@ -6,6 +6,7 @@ import { readAddress } from '../core/scenario/json/json-values.ts';
 import { MAX_CLIENTS, MAX_PROCESSES } from '../core/scenario/limits.ts';
 import { type Cast, namesOf, numbered, takesClients } from '../core/scenario/validate/cast.ts';
 import { editWritten } from '../core/sim/as-written.ts';
+import { withRules } from '../core/sim/changes/rule-changes.ts';
 import { lettersOf } from '../core/sim/display-name.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
@@ -131,7 +132,7 @@ function recast({ processes, clients }: Cast, protocol: ProtocolDefinition, stay
       initial: remaining(scenario.initial),
       processOptions: remaining(scenario.processOptions),
     };
-    return withFittingOptions(resized, protocol);
+    return withRules(withFittingOptions(resized, protocol), protocol, scenario.rules ?? {});
   };
 }
 

@@ -7,9 +7,10 @@ import { abridged, joined } from '../core/base/words.ts';
 import type { OptionValue } from '../core/model/scenario.ts';
 import { rulesOf } from '../core/rules/listing.ts';
 import { printRule } from '../core/rules/print-rule.ts';
-import { versionOf } from '../core/rules/rule.ts';
-import { isSameRule } from '../core/sim/changes/rule-changes.ts';
+import { type RuleDefinition, versionOf } from '../core/rules/rule.ts';
+import { isSameRule, linesWithRules } from '../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { nameOf } from './names.ts';
 
 type Run = Pick<Simulation, 'protocol' | 'scenario'>;
 
@@ -25,13 +26,17 @@ const BRIEF_LENGTH = 60;
 
 export function departuresOf(run: Run): readonly Departure[] {
   return [
-    ...changedRules(run).map(({ says, source, expression }) => ({
-      label: strings.changedRule,
-      text: tellChange(says.replace(/[.。]$/, ''), expression),
-      source,
-    })),
+    ...changedRules(run).map((line) => ({ label: strings.changedRule, text: tellLine(line), source: line.source })),
     ...flawsInForce(run).map(({ rule, source }) => ({ label: strings.missingRule, text: rule, source })),
   ];
+}
+
+function tellLine({ says, expression, owner, isOriginal }: ChangedRule): string {
+  const sentence = says.replace(/[.。]$/, '');
+  if (owner === undefined) return tellChange(sentence, expression);
+  return isOriginal
+    ? strings.keepsRule(owner, sentence)
+    : strings.forOneProcess(owner, tellChange(sentence, expression));
 }
 
 /** A bare `true` after a rule's sentence would read as if that sentence held. */
@@ -51,8 +56,8 @@ export function groupedDepartures(run: Run): readonly Omit<Departure, 'source'>[
 
 /** Names rules by their ids, and flaws by their titles. Empty if there are none. */
 export function briefDepartures(run: Run): string {
-  const rules = changedRules(run).map(({ id, expression }, _, { length }) =>
-    length > 2 ? id : `${id} → ${abridged(expression, BRIEF_LENGTH / length)}`,
+  const rules = changedRules(run).map(({ name, expression }, _, { length }) =>
+    length > 2 ? name : `${name} → ${abridged(expression, BRIEF_LENGTH / length)}`,
   );
   const flaws = flawsInForce(run).map(({ title }) => title);
   return joined([
@@ -68,17 +73,29 @@ export function departureFrom(run: Run, option: string, value: OptionValue): str
   );
   const ids = rulesOf({ listing }).map(({ id }) => id);
   const rule = changedRules(run).find(({ id }) => ids.includes(id));
-  if (rule !== undefined) return `${rule.id} → ${abridged(rule.expression, BRIEF_LENGTH)}`;
+  if (rule !== undefined) return `${rule.name} → ${abridged(rule.expression, BRIEF_LENGTH)}`;
   const left = ids.filter((id) => run.scenario.rules?.[id] === undefined);
   return flawsInForce(run).find(({ changes = {} }) => left.some((id) => id in changes))?.title;
 }
 
-/** Without a line that only undoes a flaw. */
-function changedRules({ protocol, scenario }: Run) {
-  return rulesOf(protocol).flatMap((rule) => {
-    const text = scenario.rules?.[rule.id];
-    if (text === undefined || isSameRule(rule, text)) return [];
-    return [{ ...rule, expression: printRule(versionOf(rule, text).expression) }];
+export interface ChangedRule extends RuleDefinition {
+  /** The rule's id, with the process if the line is for one. */
+  readonly name: string;
+  /** The name of that process. */
+  readonly owner: string | undefined;
+  readonly expression: string;
+  /** One process keeps the rule that the others have changed. */
+  readonly isOriginal: boolean;
+}
+
+/** Without a line that only undoes a flaw for all processes. */
+export function changedRules(run: Run): readonly ChangedRule[] {
+  return linesWithRules(run.scenario, run.protocol).flatMap(({ rule, process, text }) => {
+    const isOriginal = isSameRule(rule, text);
+    if (isOriginal && process === undefined) return [];
+    const owner = process && nameOf(run, process);
+    const name = owner === undefined ? rule.id : `${rule.id} (${owner})`;
+    return [{ ...rule, name, owner, isOriginal, expression: printRule(versionOf(rule, text).expression) }];
   });
 }
 

@@ -5,8 +5,8 @@
 import { present } from '../../core/base/assert.ts';
 import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
 import type { TraceEvent } from '../../core/model/trace/trace-event.ts';
-import { NO_CHANGES } from '../../core/sim/changes/rule-changes.ts';
-import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
+import { linesFor } from '../../core/sim/changes/rule-lines.ts';
+import { optionReaders } from '../../core/sim/engine/resolve-options.ts';
 import { NotVerifiable, type ReadSet } from '../../core/sim/protocol/any-order.ts';
 import type { Finding, LiveWorld, Monitor } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
@@ -88,7 +88,7 @@ export class Claims {
   /** For each local state, the id of what the goal sees of it. */
   private readonly views: number[] = [];
   private nextEventId = FIRST_EVENT;
-  private readonly options: ReturnType<typeof resolveOptions>;
+  private readonly options: ReturnType<typeof optionReaders>;
   /** By monitor; undefined for a built-in claim. */
   private readonly judgeOf: readonly (Judge | undefined)[];
   /** The claims in user code: safety claims and `atEnd` claims. */
@@ -99,7 +99,7 @@ export class Claims {
     this.scenario = scenario;
     this.monitors = checkedMonitors(protocol, claim, atEnd);
     this.hasGoal = this.monitors[0]?.sees !== undefined;
-    this.options = resolveOptions(protocol, scenario);
+    this.options = optionReaders(protocol, scenario);
     this.judgeOf = this.monitors.map(
       ({ id, untimed }, monitor) =>
         untimed &&
@@ -315,7 +315,6 @@ export class Claims {
       wasHeld: false,
       mayBeLate: false,
       model: scenario.model,
-      rules: scenario.rules ?? NO_CHANGES,
       transport: scenario.network.transport,
       delayBound: scenario.network.delay[1],
       initial: scenario.initial,
@@ -329,7 +328,8 @@ export class Claims {
       keeps: () => false,
       figuresOf: refuseTime,
       driftOf: () => 0,
-      option: (id) => options[id] ?? 0,
+      ...options,
+      rulesOf: (process) => linesFor(scenario, process),
       clockOf: refuseTime,
       asked: (operation) => {
         const { at: _, ...asked } = present(processes.requests.get(operation), 'operation');

@@ -353,11 +353,24 @@ export class Processes {
   private inputOf(lane: number, stable: unknown, incarnation: number): ProcessInput {
     const { scenario, protocol } = this;
     const id = this.idOf(lane);
-    const { processes, clients, seed, flaws, network } = scenario;
+    const { processes, clients, seed, processOptions, flaws, network } = scenario;
     const options = resolveOptions(protocol, scenario, id);
     const delayBound = network.delay[1];
-    const rules = changesIn(scenario, protocol);
-    return { id, processes, clients, seed, options, flaws, rules, stable, incarnation, delayBound, reading: READING };
+    const rules = changesIn(scenario, protocol, id);
+    return {
+      id,
+      processes,
+      clients,
+      seed,
+      options,
+      processOptions,
+      flaws,
+      rules,
+      stable,
+      incarnation,
+      delayBound,
+      reading: READING,
+    };
   }
 }
 

@@ -2,8 +2,10 @@
  * Symmetry reduction: states that differ only by a permutation of interchangeable processes count as one. Ip and Dill,
  * “Better verification through symmetry”, 1996.
  */
+
 import { ordersOf } from '../../core/base/orders-of.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
+import { hasOwnRules } from '../../core/sim/changes/rule-lines.ts';
 import { comesFirst } from './fingerprints.ts';
 import { Renaming } from './rename.ts';
 import type { System } from './system.ts';
@@ -116,7 +118,9 @@ function permutationsOf({ processes, claims, inOrder, isUnreduced }: System): re
   // A goal may spell `A1` as `a1`.
   const goal = claims.hasGoal ? lanes.filter((id) => scenario.goal?.toLowerCase().includes(id.toLowerCase())) : [];
   const named = new Set(JSON.stringify([processOptions, initial, workload, goal]).match(/[A-Za-z][A-Za-z0-9]*/g));
-  const interchangeable = (protocol.interchangeable?.(scenario.processes) ?? []).filter((id) => !named.has(id));
+  const interchangeable = (protocol.interchangeable?.(scenario.processes) ?? []).filter(
+    (id) => !named.has(id) && !hasOwnRules(scenario, id),
+  );
   // Which process stands at a place in a sorted list depends on the names.
   const readsEntry = claims.hasGoal && /\w\s*\[|\.\d/.test(scenario.goal ?? '');
   // Permuting sorts messages as a set, which FIFO links forbid. Code claims can name any process.

@@ -227,7 +227,7 @@ export interface Scenario {
   readonly workload: readonly Request[];
   readonly faults: readonly Fault[];
   readonly flaws: readonly string[];
-  /** The expressions of changed rules, by id. Never empty. */
+  /** The expressions of changed rules, by id, or by `S2.id` for the process S2 alone. Never empty. */
   readonly rules?: Readonly<Record<string, string>>;
   /** A condition to reach (docs/goals.md). It does not change the trace. */
   readonly goal?: string;

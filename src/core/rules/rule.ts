@@ -2,6 +2,7 @@
 
 import { assert, present } from '../base/assert.ts';
 import { isSame } from '../base/is-same.ts';
+import { memoize } from '../base/memoize.ts';
 import { type Compiled, compile } from '../language/compile.ts';
 import type { Value, Values } from '../language/expression.ts';
 import { type RuleExpression, readRule, type Signature } from './read-rule.ts';
@@ -43,6 +44,8 @@ export interface Rule<Read = Facts, Result = Value> {
 /** One use of a rule. */
 export interface RuleUse<Given = Facts, Result = Value> {
   readonly rule: RuleDefinition;
+  /** The text that a line or a flaw has put in place of the original. */
+  readonly change?: string | undefined;
   /** The expression that was in force. */
   readonly expression: RuleExpression;
   readonly facts: Given;
@@ -128,23 +131,21 @@ function createRule<State>(
   changesOf: (state: State) => RuleChanges,
   reader: (fact: string) => Compiled<Call<State>>,
 ): Rule {
+  const compiled = memoize((expression: RuleExpression) => compile(expression, reader));
   // A cache of one: a run passes the same changes again and again.
   let last: { changes: RuleChanges; expression: RuleExpression; evaluate: Compiled<Call<State>> } | undefined;
   const decide = (state: State, given: Facts) => {
     const changes = recording?.changes ?? changesOf(state);
     if (last?.changes !== changes) {
       const { expression } = versionOf(definition, changes[definition.id]);
-      last = {
-        changes,
-        expression,
-        evaluate: last?.expression === expression ? last.evaluate : compile(expression, reader),
-      };
+      last = { changes, expression, evaluate: compiled(expression) };
     }
+    const { expression, evaluate } = last;
     const call = { state, given };
-    const result = whole(last.evaluate(call) ?? null);
+    const result = whole(evaluate(call) ?? null);
     for (let one = recording; one !== undefined; one = one.outer)
       if (one.only?.includes(definition.id) ?? true)
-        one.uses.push({ rule: definition, expression: last.expression, facts: factsOf(call), result });
+        one.uses.push({ rule: definition, change: changes[definition.id], expression, facts: factsOf(call), result });
     return result;
   };
   const factsOf = (call: Call<State>) =>

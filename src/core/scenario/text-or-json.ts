@@ -4,7 +4,8 @@ import { readJson } from '../base/read-json.ts';
 import { fail, type Result } from '../base/result.ts';
 import { isLongerThan } from '../base/utf8.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { rulesOf } from '../rules/listing.ts';
+import { linesWithRules } from '../sim/changes/rule-changes.ts';
+import { lineKey } from '../sim/changes/rule-lines.ts';
 import type { Catalog } from '../sim/protocol.ts';
 import { arrowWarnings } from './hints/arrow-warnings.ts';
 import { goalWarning, stagedWarnings } from './hints/goal-warning.ts';
@@ -27,10 +28,11 @@ export function parseScenario(input: string, catalog: Catalog, warn?: Warn): Res
   const protocol = warn && parsed.ok && catalog(parsed.value.protocol, parsed.value.code?.text);
   if (!protocol) return parsed;
   const warnAt = (path: string, message: string | undefined) => message && warn({ path, message });
-  for (const rule of rulesOf(protocol)) {
-    warnAt(`rules.${rule.id}`, ruleWarning(parsed.value.rules?.[rule.id] ?? rule.is, rule, protocol));
-    const need = parsed.value.rules?.[rule.id] && ruleLacks(rule, parsed.value, protocol);
-    if (need) warn({ path: `rules.${rule.id}`, message: `has no effect without ${need}`, isOff: true });
+  for (const { rule, process, text } of linesWithRules(parsed.value, protocol)) {
+    const path = `rules.${lineKey(rule.id, process)}`;
+    warnAt(path, ruleWarning(text, rule, protocol));
+    const need = ruleLacks(rule, parsed.value, protocol);
+    if (need) warn({ path, message: `has no effect without ${need}`, isOff: true });
   }
   warnAt('goal', atOnce(goalWarning(parsed.value, protocol)));
   const arrows = arrowWarnings(parsed.value, protocol);

@@ -28,7 +28,7 @@ export type {
 export interface ScenarioJson {
   readonly version: number;
   readonly protocol: string;
-  /** Changed rules: the new expression, by the rule's id. */
+  /** Changed rules: the new expression, by the rule's id, or by `S2.id` for the process S2 alone. */
   readonly rules?: Readonly<Record<string, string>>;
   readonly [key: string]: unknown;
 }

@@ -5,7 +5,7 @@ import { partitionPoint } from '../../core/base/count-while.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { asSentence, firstSentences, joined, roundedLength, timeText } from '../../core/base/words.ts';
-import type { TrueTime } from '../../core/model/scenario.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
@@ -35,19 +35,34 @@ function changedSetting(
   };
 }
 
+interface RuleEdit {
+  readonly rule: RuleDefinition;
+  /** undefined: the edit is for all processes. */
+  readonly process: ProcessId | undefined;
+  readonly oldText: string | undefined;
+}
+
+function changedRule({ scenario, protocol }: Simulation, before: Simulation): RuleEdit | undefined {
+  for (const process of [undefined, ...scenario.processes, ...scenario.clients]) {
+    const texts = changesIn(scenario, protocol, process);
+    const oldTexts = changesIn(before.scenario, protocol, process);
+    const rule = rulesOf(protocol).find(({ id }) => texts[id] !== oldTexts[id]);
+    if (rule !== undefined) return { rule, process, oldText: oldTexts[rule.id] };
+  }
+  return undefined;
+}
+
 export function* whyUnused(run: Simulation, before: Simulation): Pieces<string | undefined> {
   const { scenario, protocol, trace } = run;
   if (trace.length > MAX_EVENTS) return undefined;
-  const texts = changesIn(scenario, protocol);
-  const oldTexts = changesIn(before.scenario, protocol);
-  const rule = rulesOf(protocol).find(({ id }) => texts[id] !== oldTexts[id]);
+  const change = changedRule(run, before);
   const { flaw, option } = changedSetting(run, before);
   const title = /^title "(.*)"/m.exec(protocol.gallery.find(({ path }) => path === flaw?.exposedBy)?.text ?? '')?.[1];
   const elsewhere = title !== undefined && originOf(run).gallery?.path !== flaw?.exposedBy && strings.mattersIn(title);
   // The outcome quotes the rule that an added flaw leaves out.
   if (flaw && scenario.flaws.includes(flaw.id) && isSame(harmfulFlaws(run, undefined), [flaw]))
     return joined([strings.ruleIsNotNeeded, elsewhere]);
-  if (rule !== undefined) return joined([yield* ofRule(run, rule, oldTexts[rule.id]), elsewhere]);
+  if (change !== undefined) return joined([yield* ofRule(run, change), elsewhere]);
   if (flaw !== undefined) return joined([strings.ruleNotNeeded(asSentence(flaw.rule)), elsewhere]);
 
   if (option?.id === 'maxTries' && trace.calls().length > 0 && trace.operations.every(({ status }) => status === 'ok'))
@@ -64,25 +79,26 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   );
 }
 
-function* ofRule(
-  { scenario, protocol }: Simulation,
-  rule: RuleDefinition,
-  oldText: string | undefined,
-): Pieces<string> {
+function* ofRule({ scenario, protocol }: Simulation, { rule, process, oldText }: RuleEdit): Pieces<string> {
   const need = ruleLacks(rule, scenario, protocol);
   if (need !== undefined) return strings.ruleNeeds(need);
-  const uses: RuleUse[] = [];
+  const text = changesIn(scenario, protocol, process)[rule.id];
+  const allUses: RuleUse[] = [];
   let replay: Simulation | undefined;
   while (replay?.status !== 'finished') {
     const all = usesIn(() => {
       replay = advance(replay ?? begin(scenario, protocol), scenario.duration, 256);
     });
-    uses.push(...all.filter((one) => one.rule.id === rule.id && one.rule.source === rule.source));
+    allUses.push(...all.filter((one) => one.rule.id === rule.id && one.rule.source === rule.source));
     yield;
   }
-  const last = uses.at(-1);
   const section = protocol.listing?.find(({ lines }) => lines.includes(rule));
-  if (last === undefined) return strings.ruleNotAsked(rule.says, section?.heading ?? '');
+  if (allUses.length === 0) return strings.ruleNotAsked(rule.says, section?.heading ?? '');
+  // Other processes may have another text.
+  const uses = allUses.filter(({ change }) => change === text);
+  const last = uses.at(-1);
+  if (last === undefined) return strings.ruleOnlyOfOthers;
+  if (process !== undefined && text === changesIn(scenario, protocol)[rule.id]) return '';
   const { evaluate, expression } = versionOf(rule, oldText);
   if (uses.some(({ facts, result }) => !isSame(evaluate(facts), result))) return strings.ruleDoesNotShow;
   const reason =

@@ -11,6 +11,7 @@ import { originalResult, versionOf } from '../../core/rules/rule.ts';
 import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
+import { linesFor } from '../../core/sim/changes/rule-lines.ts';
 import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -191,6 +192,7 @@ function differenceText(decision: Decision): Words {
 }
 
 function differencesAt(run: Simulation, event: EventId): readonly Decision[] {
-  const { rules } = run.scenario;
-  return rules ? decisionsAt(run, event).filter((one) => one.rule.id in rules && one.departs) : [];
+  const { scenario } = run;
+  if (scenario.rules === undefined) return [];
+  return decisionsAt(run, event).filter((one) => one.departs && one.rule.id in linesFor(scenario, one.process));
 }

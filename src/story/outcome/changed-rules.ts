@@ -1,10 +1,12 @@
 /** What a run's changed rules cost it, beside the same run with the original ones (docs/changing-rules.md). */
+
 import type { Words } from '#say';
 import * as strings from '#strings/decisions.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import { hasDeparted, NEVER } from '../../core/sim/changes/first-departures.ts';
 import { withOriginalRules } from '../../core/sim/changes/rule-changes.ts';
+import { changedRuleIds } from '../../core/sim/changes/rule-lines.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { changedMeasures } from '../effects/changes.ts';
@@ -82,8 +84,8 @@ function costBeside(now: Account, before: Account): Loss | undefined {
 }
 
 /** Names the changed rules that this run does not put to the test. */
-export function tellUntested({ scenario: { rules = {} }, departures }: Simulation): Words {
-  const unused = Object.keys(rules).filter((id) => departures[id] === undefined);
-  const alike = Object.keys(rules).filter((id) => departures[id] === NEVER);
+export function tellUntested({ scenario, departures }: Simulation): Words {
+  const unused = changedRuleIds(scenario).filter((id) => departures[id] === undefined);
+  const alike = changedRuleIds(scenario).filter((id) => departures[id] === NEVER);
   return joined([...unused.map(strings.neverUsed), ...alike.map(strings.decidesAlike)]);
 }

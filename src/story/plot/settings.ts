@@ -23,7 +23,8 @@ import { matchName } from '../../core/scenario/repair/repair-value.ts';
 import type { FieldKind } from '../../core/scenario/text/fields.ts';
 import { numbered } from '../../core/scenario/validate/cast.ts';
 import { usersOf } from '../../core/scenario/validate/option-fit.ts';
-import { offeredTexts } from '../../core/sim/changes/rule-changes.ts';
+import { changesIn, linesWithRules, offeredTexts } from '../../core/sim/changes/rule-changes.ts';
+import { lineKey } from '../../core/sim/changes/rule-lines.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
@@ -199,15 +200,20 @@ function ofRules({ scenario, protocol }: Subject): readonly Setting[] {
     choices: ['none', ...(scenario.flaws.length > 0 ? scenario.flaws : protocol.flaws.map(({ id }) => id))],
     apply: (json, id) => ({ ...json, flaws: id === 'none' ? [] : [id] }),
   };
-  const rules = rulesOf(protocol).map(
-    (rule): Setting => ({
-      name: `rule.${rule.id}`,
-      title: strings.rule(rule.id),
-      group: 'rules',
-      kind: 'word',
-      choices: [rule.is, scenario.rules?.[rule.id] ?? offeredTexts(rule, protocol)].flat(),
-      apply: setAt('rules', rule.id),
-    }),
+  const own = linesWithRules(scenario, protocol).filter(({ process }) => process !== undefined);
+  const rules = [...rulesOf(protocol).map((rule) => ({ rule, process: undefined })), ...own].map(
+    ({ rule, process }): Setting => {
+      const key = lineKey(rule.id, process);
+      const otherwise = (process && changesIn(scenario, protocol)[rule.id]) ?? rule.is;
+      return {
+        name: `rule.${key}`,
+        title: strings.rule(process === undefined ? rule.id : `${rule.id} (${process})`),
+        group: 'rules',
+        kind: 'word',
+        choices: [otherwise, scenario.rules?.[key] ?? offeredTexts(rule, protocol)].flat(),
+        apply: setAt('rules', key),
+      };
+    },
   );
   return protocol.flaws.length > 0 ? [flaw, ...rules] : rules;
 }

@@ -1,6 +1,7 @@
 /** Says which process the user has pressed: by its role where a seed decides who has it, and else by its id. */
 
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import { hasOwnRules } from '../../core/sim/changes/rule-lines.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
 import { type Line, messagesIn, processesIn, withPlaces, withProcesses } from '../../core/sim/staging/lines.ts';
@@ -8,12 +9,13 @@ import { type Holder, holdersOf, roleWord } from '../../core/sim/staging/roles.t
 import { IT, REST, writtenOf } from '../../core/sim/staging/written.ts';
 import { leadingRole } from '../leading-role.ts';
 
-/** A server that has its own log, settings or timed start is that one server, whatever its role. */
+/** A server that has its own log, settings, rules or timed start is that one server, whatever its role. */
 export function goesByRole({ protocol, scenario }: Simulation, id: ProcessId): boolean {
   const { processes, initial, processOptions, faults } = scenario;
   const leader = leadingRole(protocol)?.id;
   const isTriggered = faults.some((one) => one.kind === 'trigger' && processesIn(writtenOf(one).line).includes(id));
-  if (Object.hasOwn(initial, id) || Object.hasOwn(processOptions, id) || isTriggered) return false;
+  if (Object.hasOwn(initial, id) || Object.hasOwn(processOptions, id) || hasOwnRules(scenario, id) || isTriggered)
+    return false;
   const eligible = processes.filter(
     (one) => leader !== undefined && (protocol.rolesOf?.(one).includes(leader) ?? true),
   );

@@ -28,6 +28,8 @@ export const changedRule = 'Rule changed:';
 export const ruleIsNow = (rule: string, expression: string) => `“${rule}” is replaced by ${expression}.`;
 export const ruleIsUnchecked = (rule: string) => `“${rule}” is no longer checked.`;
 export const ruleNeverApplies = (rule: string) => `“${rule}” never applies now.`;
+export const forOneProcess = (process: string, change: string) => `For ${process}, ${change}`;
+export const keepsRule = (process: string, rule: string) => `${process} keeps the original of “${rule}”.`;
 export const hasChangedRules = (rules: string) => `Rule changed: ${rules}.`;
 export const ruleIsChanged = 'rule changed';
 export const changeFirstMatters = (who: string, at: string) =>

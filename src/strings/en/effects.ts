@@ -32,6 +32,7 @@ export const savesClaim = (finding: Words) => say`Without it, a claim would brea
 
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 
+export const ruleOnlyOfOthers = 'Only other processes use this rule in this run.';
 export const ruleDoesNotShow = 'The rule gives another result, but no message or step depends on it here.';
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
 export const optionNotNeeded = (hint: string) => `Nothing in this run depends on this setting. (${hint})`;

@@ -4,6 +4,8 @@ export const decidedBy = (process: string, time: string) => `${process} at ${tim
 export const yes = 'yes';
 export const no = 'no';
 export const changed = 'changed';
+export const changedFor = (process: string) => `For ${process} alone:`;
+export const restoreFor = (process: string) => `Restore for ${process}`;
 export const original = 'Original:';
 export const change = 'Change';
 export const leaveOut = 'Leave out';

@@ -5,6 +5,7 @@ import { rulesOf } from '../../../core/rules/listing.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
+import { changedRuleIds, ruleLines } from '../../../core/sim/changes/rule-lines.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { isOfOneKind, smaller, withThreeClients } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
@@ -32,14 +33,15 @@ export function basesOf(given: Scenario, protocol: ProtocolDefinition, kept: rea
   const own = { ...given, title: '', notes: '' };
   const gallery = protocol.gallery
     .map(({ text }) => parseText(text, () => protocol))
-    .flatMap((read) => (read.ok ? [{ ...read.value, title: '', notes: '', rules }] : []));
+    .flatMap((read) => (read.ok ? withLinesOf(given, { ...read.value, title: '', notes: '' }) : []));
   const ranked = gallery
     .toSorted((a, b) => costOf(a, protocol) - costOf(b, protocol))
     .map((one) => ({ ...one, flaws: [] }));
-  const others = kept.map((one) => ({ ...one, rules }));
+  const others = kept.flatMap((one) => withLinesOf(given, one));
   const all = [...keptFor(given, kept), ...ranked, ...others, ...withOtherChoices(ranked[0] ?? own, protocol)];
   const staged = [...new Map(all.map((one) => [printText(one, protocol), one])).values()];
   const isExact = (one: Scenario) =>
+    ruleLines(given).every(({ process }) => process === undefined) &&
     rulesOf(protocol).every((rule) => isSameRule(rule, one.rules?.[rule.id] ?? rule.is, rules[rule.id]));
   const usual = plainOf(gallery[0] ?? own, protocol);
   const late = withLateMessages(usual);
@@ -64,14 +66,26 @@ export function isAboutChange({ rules, code, goal }: Scenario, targets: readonly
 }
 
 /** The runs that are kept for mistakes in the scenario's changed rules, with its lines in place of theirs. */
-export function keptFor({ rules = {} }: Scenario, kept: readonly Scenario[]): readonly Scenario[] {
-  return kept.filter((one) => Object.keys(rules).some((id) => one.rules?.[id])).map((one) => ({ ...one, rules }));
+export function keptFor(given: Scenario, kept: readonly Scenario[]): readonly Scenario[] {
+  const ids = changedRuleIds(given);
+  return kept.filter((one) => ids.some((id) => one.rules?.[id])).flatMap((one) => withLinesOf(given, one));
+}
+
+/** The base with the given `rule` lines. Empty if it lacks a process that has a line of its own. */
+function withLinesOf(given: Scenario, base: Scenario): readonly Scenario[] {
+  const everyone = [undefined, ...base.processes, ...base.clients];
+  return ruleLines(given).every(({ process }) => everyone.includes(process))
+    ? [{ ...base, rules: given.rules ?? {} }]
+    : [];
 }
 
 /** Low for a small run, lower for one that exposes a flaw, and lowest if that flaw is in a changed rule. */
-function costOf({ flaws, rules = {}, duration, processes }: Scenario, protocol: ProtocolDefinition): number {
+function costOf(scenario: Scenario, protocol: ProtocolDefinition): number {
+  const { flaws, duration, processes } = scenario;
   const flawed = protocol.flaws.flatMap(({ id, changes = {} }) => (flaws.includes(id) ? Object.keys(changes) : []));
-  return flawed.some((id) => id in rules) ? 0 : (duration * processes.length) / (flaws.length > 0 ? 3 : 1);
+  return changedRuleIds(scenario).some((id) => flawed.includes(id))
+    ? 0
+    : (duration * processes.length) / (flaws.length > 0 ? 3 : 1);
 }
 
 function plainOf(scenario: Scenario, protocol: ProtocolDefinition): Scenario {

@@ -1,9 +1,11 @@
 /** A topic's setting as the page shows it: the value in force, the other values, and the edit for each. */
+
 import * as strings from '#strings/topic-controls.ts';
 import { present } from '../../../core/base/assert.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { Fault, OptionValue, Scenario } from '../../../core/model/scenario.ts';
 import { ceilingOf, overrideOf, unmetNeed } from '../../../core/scenario/validate/option-fit.ts';
+import { inheritedValue } from '../../../core/sim/engine/resolve-options.ts';
 import type { OptionSetting, Setting, SettingChoice } from '../../../core/sim/protocol/controls.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
@@ -55,7 +57,7 @@ function byKind(run: Subject, setting: Setting): ShownSetting {
 function ofOption({ protocol, scenario }: Subject, setting: OptionSetting): ShownSetting {
   const option = optionNamed(protocol, setting.option);
   const { process, title = option.title, labels, range = option.dial } = setting;
-  const common = scenario.options[option.id] ?? option.fallback;
+  const common = inheritedValue(option, protocol, scenario, process);
   const own = process === undefined ? undefined : scenario.processOptions[process]?.[option.id];
   const value = overrideOf(option, scenario, protocol, process)?.value ?? own ?? common;
   const varies = process === undefined && Object.values(scenario.processOptions).some((one) => option.id in one);

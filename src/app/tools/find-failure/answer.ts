@@ -9,6 +9,7 @@ import { joined } from '../../../core/base/words.ts';
 import { GOAL } from '../../../core/sim/goal/goal.ts';
 import { withGoal } from '../../../core/sim/goal/goal-situation.ts';
 import { heightOf, needOf, partsOf } from '../../../core/sim/goal/parts.ts';
+import { changedRules } from '../../../story/departures.ts';
 import type { ExploreState } from '../search-jobs/explore-run.ts';
 import type { ExploreResult } from '../search-jobs/explore-worker.ts';
 import type { VerifyState } from '../search-jobs/verify-run.ts';
@@ -184,7 +185,7 @@ function assumptionsOf(question: Question): readonly string[] {
   const options = changedOptions(scenario, protocol);
   const flaws = protocol.flaws.filter(({ id }) => scenario.flaws.includes(id));
   const started = Object.keys(scenario.initial);
-  const rules = Object.keys(scenario.rules ?? {});
+  const rules = changedRules({ protocol, scenario }).map(({ name }) => name);
   return [
     ...(started.length === 0 ? [] : [strings.withInitialState(started)]),
     ...(options === '' ? [] : [strings.withOptions(options)]),

@@ -1,20 +1,28 @@
 /** Changes a rule's expression: by a usual mistake, by typing, or by pressing its words. */
+
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import * as strings from '#strings/rules.ts';
+import { allProcesses, alone, forLabel } from '#strings/scenario.ts';
 import { present } from '../../../core/base/assert.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { readRule } from '../../../core/rules/read-rule.ts';
 import type { RuleDefinition } from '../../../core/rules/rule.ts';
 import { mistakesOf } from '../../../core/sim/changes/rule-changes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Select } from '../../../views/ui/select.tsx';
 import { Button } from '../../base/controls/button.tsx';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import suggestions from '../../base/controls/suggestions.module.css';
 import { useSimulation } from '../../document/session/session.ts';
+import { useNames } from '../../document/session/use-names.ts';
 import styles from './rules.module.css';
 
 interface RuleEditorProps {
   readonly rule: RuleDefinition;
   readonly text: string;
+  /** The process for which the rule is changed. undefined: all. */
+  readonly process: ProcessId | undefined;
+  readonly onChoose: (process: ProcessId | undefined) => void;
   readonly onType: (text: string) => void;
   /** With a valid text, or with none to cancel. */
   readonly onFinish: (text?: string) => void;
@@ -23,7 +31,7 @@ interface RuleEditorProps {
 const ARITHMETIC = ['+', '-', '1', 'min(', 'max(', ',', ')'];
 const OPERATORS = ['=', '!=', '<', '<=', '>', '>=', 'and', 'or', 'not', 'true', 'false'];
 
-export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
+export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: RuleEditorProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   // Chromium forgets the caret of a field that has lost the focus.
   const selection = useRef<readonly [number, number]>([0, text.length]);
@@ -57,6 +65,7 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
   };
   return (
     <>
+      <Owner process={process} onChoose={onChoose} />
       <textarea
         ref={field}
         className={controls.field}
@@ -85,6 +94,22 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
       <Mistakes rule={rule} onPick={onFinish} />
       <Words rule={rule} onPress={insert} />
     </>
+  );
+}
+
+function Owner({ process, onChoose }: Pick<RuleEditorProps, 'process' | 'onChoose'>) {
+  const { processes, clients } = useSimulation().scenario;
+  const named = useNames();
+  const everyone = [...processes, ...clients].map((id) => ({ id, title: alone(named(id)) }));
+  return (
+    <label className={controls.row}>
+      {forLabel}
+      <Select
+        value={process ?? ''}
+        choices={[{ id: '', title: allProcesses }, ...everyone]}
+        onChoose={(id) => onChoose(id || undefined)}
+      />
+    </label>
   );
 }
 

@@ -1,12 +1,14 @@
 /** One rule of the listing: its sentence and, when open, its expression with the values of a decision. */
 
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import * as strings from '#strings/rules.ts';
 import { timeText } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { printValue, tokensOf } from '../../../core/rules/print-rule.ts';
 import { type RuleDefinition, versionOf } from '../../../core/rules/rule.ts';
 import { ruleWarning } from '../../../core/scenario/hints/rule-warning.ts';
-import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
+import { changesIn, isSameRule } from '../../../core/sim/changes/rule-changes.ts';
+import { type RuleLine, ruleLines } from '../../../core/sim/changes/rule-lines.ts';
 import type { Decision } from '../../../core/sim/engine/decisions.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
@@ -35,20 +37,32 @@ interface RuleRowProps {
 
 export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
   const named = useNames();
-  const { trace, protocol } = useSimulation();
+  const { trace, protocol, scenario } = useSimulation();
   const key = draftKey(protocol, rule.id);
   const draft = useRuleDrafts((drafts) => drafts[key]);
   const heading = useRef<HTMLButtonElement>(null);
+  const own = ruleLines(scenario).filter(({ id, process }) => id === rule.id && process !== undefined);
+  const [chosen, setChosen] = useState<ProcessId>();
+  const owner = [...scenario.processes, ...scenario.clients].find((id) => id === chosen);
+  const textOf = (process: ProcessId | undefined) => changesIn(scenario, protocol, process)[rule.id] ?? rule.is;
+  const decidingLine = own.find(({ process }) => process === decision?.process);
 
-  const finish = (text?: string) => {
+  const finish = (process: ProcessId | undefined, text?: string) => {
     closeEditor(key);
-    if (text !== undefined && !isSameRule(rule, text, changed))
+    if (text !== undefined && !isSameRule(rule, text, textOf(process))) {
+      const title = isSameRule(rule, text, process && changed) ? strings.wasRestored : strings.wasChanged;
       session.edit(
-        setRule(protocol, rule.id, text),
-        (isSameRule(rule, text) ? strings.wasRestored : strings.wasChanged)(rule.id),
+        setRule(protocol, rule.id, text, process),
+        title(process ? `${rule.id} (${named(process)})` : rule.id),
       );
+    }
     chooseRule(rule.id);
     heading.current?.focus();
+  };
+  const edit = (process: ProcessId | undefined) => {
+    setChosen(process);
+    // What has been typed stays.
+    if (draft === undefined || draft === textOf(owner)) openEditor(key, textOf(process));
   };
   return (
     <div className={styles.rule} data-rule={rule.id} data-open={isOpen} data-refuses={decision?.result === false}>
@@ -62,9 +76,17 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
         <Sentence {...{ rule, changed, decision }} />
       </button>
       {(isOpen || changed !== undefined) && draft === undefined && (
-        <Expression rule={rule} changed={changed} decision={decision} />
+        <Expression rule={rule} changed={changed} decision={decidingLine ? undefined : decision} />
       )}
       {changed !== undefined && <InputWarning text={ruleWarning(changed, rule, protocol)} />}
+      {own.map((line) => (
+        <OwnLine
+          key={line.process}
+          {...{ rule, line }}
+          decision={line === decidingLine ? decision : undefined}
+          onRestore={isOpen && draft === undefined ? () => finish(line.process, textOf(undefined)) : undefined}
+        />
+      ))}
       {isOpen && (
         <>
           {decision && draft === undefined && (
@@ -81,11 +103,15 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
           {draft === undefined ? (
             <Actions
               {...{ rule, changed, decision }}
-              onChange={() => openEditor(key, changed ?? rule.is)}
-              onSet={finish}
+              onChange={() => edit(changed === undefined ? own[0]?.process : undefined)}
+              onSet={(text) => finish(undefined, text)}
             />
           ) : (
-            <RuleEditor rule={rule} text={draft} onType={(text) => typeRule(key, text)} onFinish={finish} />
+            <RuleEditor
+              {...{ rule, text: draft, process: owner, onChoose: edit }}
+              onType={(text) => typeRule(key, text)}
+              onFinish={(text) => finish(owner, text)}
+            />
           )}
           <p className={controls.hint}>
             {rule.id} · {rule.source}
@@ -93,6 +119,28 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
         </>
       )}
     </div>
+  );
+}
+
+interface OwnLineProps extends Pick<RuleRowProps, 'rule' | 'decision'> {
+  readonly line: RuleLine;
+  readonly onRestore: (() => void) | undefined;
+}
+
+/** The expression that one process has in place of the others'. */
+function OwnLine({ rule, line: { process = '', text }, decision, onRestore }: OwnLineProps) {
+  const name = useNames()(process);
+  const { protocol } = useSimulation();
+  const isAsked = useUi((state) => state.asking !== undefined);
+  return (
+    <>
+      <p className={styles.buttons}>
+        <em>{strings.changedFor(name)}</em>
+        {onRestore && !isAsked && <Button onClick={onRestore}>{strings.restoreFor(name)}</Button>}
+      </p>
+      <Expression rule={rule} changed={text} decision={decision} />
+      <InputWarning text={ruleWarning(text, rule, protocol)} />
+    </>
   );
 }
 

@@ -8,6 +8,7 @@ import { rulesOf } from '../../../core/rules/listing.ts';
 import { sectionLacks } from '../../../core/scenario/sections-off.ts';
 import { NEVER } from '../../../core/sim/changes/first-departures.ts';
 import { changesIn } from '../../../core/sim/changes/rule-changes.ts';
+import { changedRuleIds } from '../../../core/sim/changes/rule-lines.ts';
 import { type Decision, decisionsAt } from '../../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../../core/sim/engine/departures.ts';
 import { keyDecision } from '../../../story/moments/decision-telling.ts';
@@ -27,6 +28,7 @@ export function RulesPanel() {
   const { protocol, scenario } = useSimulation();
   const { decisions, current, isClosed } = useDecisions();
   const changes = changesIn(scenario, protocol);
+  const changed = [...Object.keys(changes), ...changedRuleIds(scenario)];
   const lang = langOf(`protocol:${protocol.id}`);
   // The runs that the search and the flaws offer would take the place of the lesson's.
   const isStory = useIsStory();
@@ -41,7 +43,7 @@ export function RulesPanel() {
   const sections = (protocol.listing ?? []).map((section) => ({
     ...section,
     lacks: sectionLacks(section, scenario, protocol),
-    isInUse: rulesOf({ listing: [section] }).some(({ id }) => id === current || isOpen(id) || id in changes),
+    isInUse: rulesOf({ listing: [section] }).some(({ id }) => id === current || isOpen(id) || changed.includes(id)),
   }));
   // A changed rule stays in reach while its part is off, so that it can be restored.
   const shown = sections.filter(({ lacks, isInUse }) => lacks === undefined || isInUse);

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { OptionValue, ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { ceilingOf, overrideOf, unmetNeed, usersOf } from '../../../core/scenario/validate/option-fit.ts';
+import { inheritedValue } from '../../../core/sim/engine/resolve-options.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Edit } from '../../../store/edits.ts';
@@ -39,7 +40,7 @@ interface OptionFieldsProps {
 
 export function OptionFields({ scenario, protocol, onEdit }: OptionFieldsProps) {
   const { options } = protocol;
-  const { options: values, processOptions, processes, clients } = scenario;
+  const { processOptions, processes, clients } = scenario;
   const [chosen, setChosen] = useState('');
   const optionsOf = (id: ProcessId) => options.filter((option) => usersOf(option, scenario, protocol).includes(id));
   const owners = [...processes, ...clients].filter((id) => optionsOf(id).length > 0);
@@ -64,7 +65,7 @@ export function OptionFields({ scenario, protocol, onEdit }: OptionFieldsProps) 
       )}
       <div className={styles.options}>
         {shown.map((option) => {
-          const common = values[option.id] ?? option.fallback;
+          const common = inheritedValue(option, protocol, scenario, process);
           const own = process === undefined ? undefined : processOptions[process]?.[option.id];
           const set = (next: OptionValue) =>
             process === undefined

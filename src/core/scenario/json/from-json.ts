@@ -80,7 +80,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     ...(json.marks?.length && { marks: json.marks }),
     ...(json.plot && { plot: json.plot }),
   };
-  const changes = readChanges(json.rules ?? {}, protocol, problems);
+  const changes = readChanges(json.rules ?? {}, protocol, cast, problems);
   const settings = withRules(plain, protocol, changes);
   warnOfDropped(changes, settings, protocol, problems);
   for (const warning of queueWarnings(settings, protocol)) problems.warn?.(warning);

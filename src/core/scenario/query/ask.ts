@@ -4,6 +4,7 @@ import { compile } from '../../language/compile.ts';
 import type { Json } from '../../model/scenario.ts';
 import { compare } from '../../model/trace/causality.ts';
 import type { EventId } from '../../model/trace/trace-event.ts';
+import { changedRuleIds } from '../../sim/changes/rule-lines.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import { fieldOf } from './event-fields.ts';
 import { comparable, eventOf, eventsIn, numberOf, textOf } from './find-events.ts';
@@ -43,7 +44,7 @@ function answer(run: RunReading, term: Phrase | Quantity): Json | undefined {
       return one !== undefined && other !== undefined && compare(run.trace, one, other) === term.order;
     }
     case 'changed':
-      return Object.keys(run.scenario.rules ?? {}).some((rule) => rule === (term.rule ?? rule));
+      return changedRuleIds(run.scenario).some((rule) => rule === (term.rule ?? rule));
     case 'some':
       return !eventsIn(run, term.events).next().done;
     case 'measure':

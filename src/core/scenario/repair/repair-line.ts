@@ -110,11 +110,8 @@ export function repairLine(line: string, vocabulary: Vocabulary): string {
       const [process, name] = firstWord(rest.replace(/^(\w+) ?= ?/, '$1 '));
       return `name ${matchName(process, vocabulary.cast)} ${/^\p{L}[^"]*$/u.test(name) ? JSON.stringify(name) : name}`;
     }
-    case 'rule': {
-      const [id, text] = firstWord(rest.replace(/^([\w-]+) ?= ?/, '$1 '));
-      const known = rulesOf(vocabulary.protocol ?? {}).map((one) => one.id);
-      return `rule ${matchName(plain(id), known)} ${inQuotes(text)}`;
-    }
+    case 'rule':
+      return `rule ${repairRule(rest, vocabulary)}`;
     case 'goal':
       return `goal ${inQuotes(rest)}`;
     case 'mark': {
@@ -133,6 +130,15 @@ export function repairLine(line: string, vocabulary: Vocabulary): string {
     default:
       return `${statement} ${rest}`;
   }
+}
+
+function repairRule(text: string, { protocol, cast, names }: Vocabulary): string {
+  const known = rulesOf(protocol ?? {}).map(({ id }) => id);
+  const [first, rest] = firstWord(withIds(text, names, '^', ':? '));
+  const process = matchName(first, cast);
+  const isForOne = cast.includes(process) && !known.includes(matchName(plain(first), known)) && !rest.startsWith('"');
+  const [id, expression] = firstWord((isForOne ? rest : text).replace(/^([\w-]+) ?= ?/, '$1 '));
+  return `${isForOne ? `${process} ` : ''}${matchName(plain(id), known)} ${inQuotes(expression)}`;
 }
 
 function inQuotes(expression: string): string {

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../base/memoize.ts';
 import type { Fault, FaultKind, Json, Scenario } from '../../model/scenario.ts';
+import { ruleLines } from '../../sim/changes/rule-lines.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import {
   FAULT_SYNTAX,
@@ -50,7 +51,9 @@ function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
     }),
     ...scenario.processes.flatMap((process) => line(`initial ${process}`, storedPairs(json.initial?.[process]))),
     ...line('break', json.flaws ?? []),
-    ...Object.entries(json.rules ?? {}).map(([id, text]) => `rule ${id} ${JSON.stringify(text)}`),
+    ...ruleLines(scenario).map(
+      ({ id, process, text }) => `rule ${process ? `${process} ` : ''}${id} ${JSON.stringify(text)}`,
+    ),
     ...line('goal', json.goal === undefined ? [] : [JSON.stringify(json.goal)]),
     ...(json.marks ?? []).flatMap((mark) => line(`mark ${mark.kind}`, pairs(mark, MARK_FIELDS))),
     ...line('plot', pairs(json.plot, PLOT_FIELDS)),

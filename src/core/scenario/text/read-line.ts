@@ -8,6 +8,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { MARK_KINDS } from '../../model/mark.ts';
 import type { Json } from '../../model/scenario.ts';
+import { lineKey } from '../../sim/changes/rule-lines.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import {
   HEADER_FIELDS,
@@ -105,8 +106,9 @@ function readStatement(
     case 'goal':
       return readQuoted(statement, words, draft, line);
     case 'name':
-    case 'rule':
       return readNamedText(statement, words, draft, line);
+    case 'rule':
+      return readNamedText(statement, withLineKey(words), draft, line);
     case 'network':
       return putPairs(words, NETWORK_FIELDS, 'no setting of the network', ['network'], draft, line);
     case 'model':
@@ -168,6 +170,13 @@ const USAGE = {
   name: 'name is followed by a process and one text in straight quotes: name S1 "Coordinator"',
   rule: 'rule is followed by its id and one expression in straight quotes: rule up-to-date "lastIndex >= myLastIndex"',
 };
+
+/** `rule S2 up-to-date "…"` holds for one process. */
+function withLineKey(words: readonly string[]): readonly string[] {
+  const [process = '', id = '', text = '', ...more] = words;
+  const isForOne = /^\w+ [\w-]+ "/.test(`${process} ${id} ${text}`);
+  return isForOne ? [lineKey(id, process), text, ...more] : words;
+}
 
 function readNamedText(
   statement: keyof typeof USAGE,

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { quote, unknownWord } from '../../base/sentences.ts';
 import type { Options, OptionValue, ProcessId } from '../../model/scenario.ts';
+import { inheritedValue } from '../../sim/engine/resolve-options.ts';
 import type { OptionDefinition } from '../../sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import { issueMessage } from '../json/issues.ts';
@@ -52,7 +53,9 @@ export function withoutDefaults(
   const own = everyone.flatMap((process) => {
     const overrides = processOptions[process];
     if (overrides === undefined) return [];
-    const changed = pick(overrides, protocol, ({ id, fallback }) => options[id] ?? fallback);
+    const changed = pick(overrides, protocol, (option) =>
+      inheritedValue(option, protocol, { options, processOptions }, process),
+    );
     return Object.keys(changed).length === 0 ? [] : [[process, changed] as const];
   });
   return { options: shared, processOptions: Object.fromEntries(own) };

@@ -1,26 +1,36 @@
 /** The rules that a scenario changes. */
 
-import { own } from '../../base/own.ts';
 import { unknownWord } from '../../base/sentences.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { printRule } from '../../rules/print-rule.ts';
 import { readRule } from '../../rules/read-rule.ts';
 import { type RuleChanges, versionOf } from '../../rules/rule.ts';
+import { linesWithRules } from '../../sim/changes/rule-changes.ts';
+import { lineKey, readLineKey } from '../../sim/changes/rule-lines.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { ProblemList } from '../problems.ts';
+import type { Cast } from './cast.ts';
 
 /** Returns the valid changes. */
 export function readChanges(
   json: Readonly<Record<string, unknown>>,
   protocol: ProtocolDefinition,
+  { processes, clients }: Cast,
   problems: ProblemList,
 ): RuleChanges {
+  const everyone = [...processes, ...clients];
   const changes: Record<string, string> = {};
-  for (const [id, text] of Object.entries(json)) {
-    const problem = problemOf(id, text, protocol);
-    if (problem === undefined) changes[id] = String(text);
-    else problems.add(`rules.${id}`, problem);
+  for (const [key, text] of Object.entries(json)) {
+    const { id, process } = readLineKey(key);
+    const problem =
+      process !== undefined && !everyone.includes(process)
+        ? unknownWord(process, 'not a process of this run', everyone)
+        : everyone.includes(key)
+          ? `the id of a rule must follow: rule ${key} ID "…", or in JSON "${key}.ID"`
+          : problemOf(id, text, protocol);
+    if (problem === undefined) changes[key] = String(text);
+    else problems.add(`rules.${key}`, problem);
   }
   return changes;
 }
@@ -32,11 +42,11 @@ export function warnOfDropped(
   protocol: ProtocolDefinition,
   { warn }: ProblemList,
 ): void {
-  for (const rule of warn ? rulesOf(protocol) : []) {
-    const text = own(changes, rule.id) ?? rule.is;
-    if (text === rule.is || Object.hasOwn(rules, rule.id)) continue;
+  for (const { rule, process, text } of warn ? linesWithRules({ rules: changes }, protocol) : []) {
+    const key = lineKey(rule.id, process);
+    if (text === rule.is || Object.hasOwn(rules, key)) continue;
     warn?.({
-      path: `rules.${rule.id}`,
+      path: `rules.${key}`,
       message: `this is read as "${printRule(versionOf(rule, text).expression)}", which changes nothing`,
     });
   }

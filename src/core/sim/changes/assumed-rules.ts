@@ -7,11 +7,13 @@ import type { Simulation } from '../engine/simulation.ts';
 import type { Assuming } from '../protocol/telling.ts';
 import { hasDeparted, NEVER } from './first-departures.ts';
 import { isSameRule } from './rule-changes.ts';
+import { ruleLines } from './rule-lines.ts';
 
 /** The ids of the changed rules that have departed up to this event. A protocol's texts allow for its own flaws. */
-function unforeseenBy({ scenario: { rules }, protocol, departures }: Simulation, event: EventId): readonly string[] {
+function unforeseenBy({ scenario, protocol, departures }: Simulation, event: EventId): readonly string[] {
   const isInForce = ([id, text]: [string, string]) =>
-    rulesOf(protocol).some((rule) => rule.id === id && isSameRule(rule, text, rules?.[id]));
+    ruleLines(scenario).every((line) => line.id !== id || line.process === undefined) &&
+    rulesOf(protocol).some((rule) => rule.id === id && isSameRule(rule, text, scenario.rules?.[id]));
   const isFlaw = (id: string) =>
     protocol.flaws.some(({ changes }) => changes?.[id] && Object.entries(changes).every(isInForce));
   return Object.keys(departures).filter((id) => (departures[id] ?? NEVER) <= event && !isFlaw(id));

@@ -1,36 +1,41 @@
 /** The rules that a scenario changes, by its `rule` lines and by its flaws. */
 
-import type { Scenario } from '../../model/scenario.ts';
+import { keptIn, memoize } from '../../base/memoize.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { type RuleChanges, type RuleDefinition, versionOf } from '../../rules/rule.ts';
 import type { ProtocolSyntax } from '../protocol/syntax.ts';
+import { lineKey, linesFor, type RuleLine, ruleLines } from './rule-lines.ts';
 
 type Changing = Pick<Scenario, 'flaws' | 'rules'>;
 type Changeable = Partial<Pick<ProtocolSyntax, 'flaws' | 'listing'>>;
 
-export const NO_CHANGES: RuleChanges = {};
+const merged = memoize((_: Changing) => new Map<RuleChanges, RuleChanges>());
 
-const merged = new WeakMap<Changing, RuleChanges>();
-
-/** The changes that the machines get. A `rule` line wins over a flaw. */
-export function changesIn(scenario: Changing, protocol: Changeable): RuleChanges {
-  const { flaws, rules = NO_CHANGES } = scenario;
-  if (flaws.length === 0) return rules;
+/** The changes that a process gets, or else those that all get. A `rule` line wins over a flaw. */
+export function changesIn(scenario: Changing, protocol: Changeable, process?: ProcessId): RuleChanges {
+  const { flaws } = scenario;
+  const lines = linesFor(scenario, process);
+  if (flaws.length === 0) return lines;
   const ofFlaws = protocol.flaws?.flatMap(({ id, changes }) => (changes && flaws.includes(id) ? [changes] : [])) ?? [];
-  if (ofFlaws.length === 0) return rules;
-  // All processes of a run get the same object, which a rule recognizes without a lookup.
-  const changes = merged.get(scenario) ?? Object.assign({}, ...ofFlaws, rules);
-  merged.set(scenario, changes);
-  return changes;
+  return ofFlaws.length === 0 ? lines : keptIn(merged(scenario), lines, () => Object.assign({}, ...ofFlaws, lines));
 }
 
-/** With these valid `rule` lines in place of its own, in the listing's order. A line that changes nothing is dropped. */
+/**
+ * With these valid `rule` lines in place of its own, in the order of the listing and the processes. A line that changes
+ * nothing is dropped, and so is one for a process that the scenario lacks.
+ */
 export function withRules({ rules: _, ...scenario }: Scenario, protocol: Changeable, lines: RuleChanges): Scenario {
-  const otherwise = changesIn(scenario, protocol);
-  const kept = rulesOf(protocol).flatMap((rule) => {
-    const text = lines[rule.id];
-    return text === undefined || isSameRule(rule, text, otherwise[rule.id]) ? [] : [[rule.id, text]];
-  });
+  const ofFlaws = changesIn(scenario, protocol);
+  const owners = [undefined, ...scenario.processes, ...scenario.clients];
+  const kept = rulesOf(protocol).flatMap((rule) =>
+    owners.flatMap((process) => {
+      const key = lineKey(rule.id, process);
+      const text = lines[key];
+      const otherwise = (process && lines[rule.id]) ?? ofFlaws[rule.id];
+      return text === undefined || isSameRule(rule, text, otherwise) ? [] : [[key, text]];
+    }),
+  );
   return kept.length === 0 ? scenario : { ...scenario, rules: Object.fromEntries(kept) };
 }
 
@@ -50,8 +55,17 @@ export function unchanged({ rules: _, ...scenario }: Scenario): Scenario {
 
 /** With the original text for each rule that has a line. Flaws in other rules stay. */
 export function withOriginalRules(scenario: Scenario, protocol: Changeable): Scenario {
-  const changed = rulesOf(protocol).filter(({ id }) => scenario.rules?.[id] !== undefined);
-  return withRules(scenario, protocol, Object.fromEntries(changed.map(({ id, is }) => [id, is])));
+  const lines = linesWithRules(scenario, protocol).map(({ rule, process }) => [lineKey(rule.id, process), rule.is]);
+  return withRules(scenario, protocol, Object.fromEntries(lines));
+}
+
+/** The scenario's `rule` lines, each with the rule that it changes. */
+export function linesWithRules(
+  scenario: Pick<Scenario, 'rules'>,
+  protocol: Changeable,
+): readonly (RuleLine & { readonly rule: RuleDefinition })[] {
+  const lines = ruleLines(scenario);
+  return rulesOf(protocol).flatMap((rule) => lines.flatMap((line) => (line.id === rule.id ? { ...line, rule } : [])));
 }
 
 /** The texts that the page offers for a rule: leaving it out, and its usual mistakes. */

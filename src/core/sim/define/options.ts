@@ -1,12 +1,17 @@
 /** Declares a protocol's options. The types of their values are inferred from the declarations. */
+
 import { own } from '../../base/own.ts';
 import type { OptionValue, Range } from '../../model/scenario.ts';
+import type { LiveWorld } from '../protocol/claims.ts';
 import type { OptionDefinition, TextOption } from '../protocol/options.ts';
 
 /** A millisecond in µs, the unit of all durations. */
 export const MS = 1000;
 
-type Common = Pick<OptionDefinition, 'title' | 'hint' | 'dial' | 'usedBy' | 'ceiling' | 'needs' | 'unit'> & {
+type Common = Pick<
+  OptionDefinition,
+  'title' | 'hint' | 'dial' | 'usedBy' | 'scalesWith' | 'ceiling' | 'needs' | 'unit'
+> & {
   readonly perProcess?: boolean;
 };
 type Bounds = { readonly min?: number; readonly max?: number };
@@ -83,4 +88,14 @@ export function defaultsOf<const Specs extends OptionSpecs>(specs: Specs): Optio
 /** Narrows the value of a `durations` option, as returned by `LiveWorld.option`. */
 export function rangeOf(value: OptionValue): Range {
   return typeof value === 'object' ? value : [Number(value), Number(value)];
+}
+
+/** The largest value of a numeric option among the processes that use it. Of a range, the upper end counts. */
+export function highestOf(world: Pick<LiveWorld, 'optionValues'>, id: string): number {
+  return Math.max(...world.optionValues(id).map((value) => rangeOf(value)[1]));
+}
+
+/** The smallest such value. Of a range, the lower end counts. */
+export function lowestOf(world: Pick<LiveWorld, 'optionValues'>, id: string): number {
+  return Math.min(...world.optionValues(id).map((value) => rangeOf(value)[0]));
 }

@@ -3,6 +3,7 @@
 import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import type { EventId } from '../../model/trace/trace-event.ts';
 import { changesIn } from '../changes/rule-changes.ts';
+import { changedRuleIds } from '../changes/rule-lines.ts';
 import { MAX_LOOK_BACK } from '../define/reader.ts';
 import type { Decision } from '../protocol/telling.ts';
 import { decisionsAt } from './decisions.ts';
@@ -26,7 +27,8 @@ export function lastDeparture(
   event: EventId,
   process?: ProcessId,
 ): Decision | undefined {
-  if (changesIn(run.scenario, run.protocol)[rule] === undefined) return undefined;
+  const { scenario, protocol } = run;
+  if (changesIn(scenario, protocol)[rule] === undefined && !changedRuleIds(scenario).includes(rule)) return undefined;
   const isWanted = (one: Decision) =>
     one.rule.id === rule && one.event <= event && (process ?? one.process) === one.process;
   for (let first = event - (event % BLOCK); first >= 0 && event - first < MAX_LOOK_BACK; first -= BLOCK) {

@@ -1,24 +1,15 @@
 /** The read-only view of the simulation state that monitors and situations get. */
 
-import type { OptionValue, Scenario } from '../../model/scenario.ts';
 import type { TraceWriter } from '../../model/trace/trace.ts';
-import { NO_CHANGES } from '../changes/rule-changes.ts';
+import { linesFor } from '../changes/rule-lines.ts';
 import type { Figures } from '../network/links.ts';
 import { keepsMessage } from '../network/transport/sending.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import { readClock } from './process-clock.ts';
 import type { ProcessRecord } from './process-record.ts';
-import { resolveOptions } from './resolve-options.ts';
+import { optionReaders } from './resolve-options.ts';
 import { mayBeLate } from './service.ts';
 import type { SimulationState } from './simulation-state.ts';
-
-const resolved = new WeakMap<Scenario, Readonly<Record<string, OptionValue>>>();
-
-function optionsOf({ protocol, scenario }: SimulationState): Readonly<Record<string, OptionValue>> {
-  const options = resolved.get(scenario) ?? resolveOptions(protocol, scenario);
-  resolved.set(scenario, options);
-  return options;
-}
 
 /** The view follows `state` as it changes, for as long as `writer` is its writer. */
 export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorld {
@@ -31,7 +22,6 @@ export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorl
     },
     duration: state.scenario.duration,
     model: state.scenario.model,
-    rules: state.scenario.rules ?? NO_CHANGES,
     get wasHeld() {
       return state.scenario.faults.some(({ kind, at }) => (kind === 'hold' || kind === 'snooze') && at <= state.now);
     },
@@ -52,7 +42,8 @@ export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorl
     keeps: (message) => keepsMessage(state, message),
     figuresOf: (from, to) => state.links.figures[linkOf(from, to)] as Figures, // lanes are in range
     driftOf: (process) => record(process)?.clock.drift ?? 0,
-    option: (id) => optionsOf(state)[id] as OptionValue,
+    ...optionReaders(state.protocol, state.scenario),
+    rulesOf: (process) => linesFor(state.scenario, process),
     clockOf: (process) => readClock(state, record(process) as ProcessRecord).wall,
     asked: (operation) => writer.done().asked(operation),
     answered: (operation) => writer.done().answered(operation),

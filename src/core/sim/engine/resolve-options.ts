@@ -1,16 +1,55 @@
 /** Resolves option values from defaults and scenario settings. */
 
-import type { Options, OptionValue, ProcessId } from '../../model/scenario.ts';
+import { keptIn } from '../../base/memoize.ts';
+import type { Options, OptionValue, ProcessId, Scenario } from '../../model/scenario.ts';
+import type { LiveWorld } from '../protocol/claims.ts';
+import type { OptionDefinition } from '../protocol/options.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
 
+type Protocol = Pick<ProtocolRuntime, 'options'>;
+type Values = Pick<Scenario, 'options' | 'processOptions'>;
+
 /** The value of every option of `protocol`. With `process`, includes that process's overrides. */
-export function resolveOptions(
-  protocol: Pick<ProtocolRuntime, 'options'>,
-  scenario: { readonly options: Options; readonly processOptions: Readonly<Record<ProcessId, Options>> },
-  process?: ProcessId,
-): Readonly<Record<string, OptionValue>> {
-  const overrides = process === undefined ? {} : (scenario.processOptions[process] ?? {});
+export function resolveOptions(protocol: Protocol, scenario: Values, process = ''): Options {
+  const own = scenario.processOptions[process];
   const values: Record<string, OptionValue> = {};
-  for (const { id, fallback } of protocol.options) values[id] = overrides[id] ?? scenario.options[id] ?? fallback;
+  for (const option of protocol.options)
+    values[option.id] = own?.[option.id] ?? inheritedValue(option, protocol, scenario, process);
   return values;
+}
+
+/** The value that a process has unless it has one of its own. */
+export function inheritedValue(
+  option: OptionDefinition,
+  protocol: Protocol,
+  scenario: Values,
+  process = '',
+): OptionValue {
+  const common = scenario.options[option.id] ?? option.fallback;
+  const own = option.scalesWith && scenario.processOptions[process]?.[option.scalesWith];
+  const base = own && protocol.options.find(({ id }) => id === option.scalesWith);
+  if (!base || option.kind !== 'duration') return common;
+  const scaled = Math.round((Number(common) * Number(own)) / Number(inheritedValue(base, protocol, scenario)));
+  return Math.min(option.max, Math.max(option.min, scaled));
+}
+
+/** How claims read a scenario's options. */
+export function optionReaders(
+  protocol: Protocol,
+  scenario: Values & Pick<Scenario, 'processes' | 'clients'>,
+): Pick<LiveWorld, 'option' | 'optionValues'> {
+  const { processes, clients } = scenario;
+  const options = resolveOptions(protocol, scenario);
+  const ofProcess = new Map<ProcessId, Options>();
+  // A claim asks only for its protocol's options, and each of those has a value.
+  const option = (id: string, process = '') =>
+    (process === '' ? options : keptIn(ofProcess, process, () => resolveOptions(protocol, scenario, process)))[
+      id
+    ] as OptionValue;
+  const values = new Map<string, readonly OptionValue[]>();
+  const valuesOf = (id: string) => {
+    const users = protocol.options.find((one) => one.id === id)?.usedBy?.({ processes, clients, options }) ?? processes;
+    return users.length === 0 ? [option(id)] : users.map((process) => option(id, process));
+  };
+  return { option, optionValues: (id) => keptIn(values, id, valuesOf) };
 }

@@ -136,8 +136,6 @@ export interface LiveWorld {
   readonly duration: TrueTime;
   readonly model: SystemModel;
   readonly initial: Scenario['initial'];
-  /** The scenario's `rule` lines. */
-  readonly rules: RuleChanges;
   /** Whether a `hold` or a `snooze` has begun, so that time says nothing about the algorithm any more. */
   readonly wasHeld: boolean;
   /** Whether a queue or a long tail can have kept a message beyond `delayBound`. */
@@ -163,7 +161,12 @@ export interface LiveWorld {
   figuresOf(from: ProcessId, to: ProcessId): Pick<Figures, 'lossPpm' | 'delay'>;
   /** The current drift of the process's clock, ppm. */
   driftOf(process: ProcessId): number;
-  option(id: string): OptionValue;
+  /** The value that a process has, or else the value of the whole run. */
+  option(id: string, process?: ProcessId): OptionValue;
+  /** The values of all processes that use the option. Never empty. */
+  optionValues(id: string): readonly OptionValue[];
+  /** The scenario's `rule` lines that hold for a process. */
+  rulesOf(process: ProcessId): RuleChanges;
   /** The reading of the process's time-of-day clock, µs. */
   clockOf(process: ProcessId): number;
   /** The input of the operation with this index. */

@@ -14,6 +14,8 @@ export type OptionDefinition = {
   readonly perProcess: boolean;
   /** Who reads a `perProcess` option. Defaults to every process and no client. */
   readonly usedBy?: (run: Pick<Scenario, 'processes' | 'clients' | 'options'>) => readonly ProcessId[];
+  /** A duration that grows or shrinks for a process in proportion to its own value of this other duration. */
+  readonly scalesWith?: string;
   /** An upper bound of an integer that depends on the processes. The protocol must still clip defaults and old links. */
   readonly ceiling?: { readonly of: (processes: readonly ProcessId[]) => number; readonly because: string };
   /** The option has an effect only while another one has one of these values. */

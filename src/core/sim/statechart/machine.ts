@@ -44,6 +44,8 @@ export interface ProcessInput<OptionValues = Readonly<Record<string, OptionValue
   readonly seed: number;
   /** The value of every option, including defaults and this process's overrides. */
   readonly options: OptionValues;
+  /** The overrides of all processes, for a server that serves each client on that client's terms. */
+  readonly processOptions?: Readonly<Record<ProcessId, Partial<OptionValues>>>;
   readonly flaws: readonly string[];
   /** The first argument of each rule. Keep it in the state. */
   readonly rules: RuleChanges;

@@ -249,9 +249,8 @@ function leaseOutlives(world: LiveWorld): boolean {
   const silence = (lease * Math.max(...rates(true))) / Math.min(...rates(false));
   // A rule that waits longer allows more drift. One that waits less is no excuse.
   const { definition } = isTimedOut;
-  return [definition.is, world.rules[definition.id]].every((text) =>
-    versionOf(definition, text).evaluate({ silence, timeout, lease }),
-  );
+  const changed = world.processes.filter(isController).map((process) => world.rulesOf(process)[definition.id]);
+  return [definition.is, ...changed].every((text) => versionOf(definition, text).evaluate({ silence, timeout, lease }));
 }
 
 export const outdatedRead = situationAt(steps, 'read', {

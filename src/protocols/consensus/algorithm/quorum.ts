@@ -1,6 +1,7 @@
 /** How many acceptors each phase needs. */
 
-import { fewest, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type Part, those } from './cast.ts';
 
 const rule = rulesOver(({ rules }: { readonly rules: RuleChanges }) => rules, {
   promises: ['number', 'the acceptors whose promise was counted'],
@@ -32,5 +33,17 @@ export function quorumsOf(rules: RuleChanges, acceptors: number): Quorums {
   return {
     promises: fewest(acceptors, (promises) => hasEnoughPromises({ rules }, { promises, acceptors })),
     accepts: fewest(acceptors, (accepts) => hasEnoughAccepts({ rules }, { accepts, acceptors })),
+  };
+}
+
+/** The smallest quorums that any process asks for. They differ only if a rule is changed for one process. */
+export function leastQuorums(processes: readonly ProcessId[], rulesOf: (process: ProcessId) => RuleChanges): Quorums {
+  const { length } = those('acceptor', processes);
+  const asked = (part: Part) =>
+    [...new Set(those(part, processes).map(rulesOf))].map((rules) => quorumsOf(rules, length));
+  const ofProposers = asked('proposer');
+  return {
+    promises: Math.min(...ofProposers.map(({ promises }) => promises)),
+    accepts: Math.min(...[...ofProposers, ...asked('learner')].map(({ accepts }) => accepts)),
   };
 }

@@ -19,7 +19,7 @@ import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ba
 import { majorityOf, those } from '../algorithm/cast.ts';
 import { acceptorsAtStart, acceptsAtStart, valuesAtStart } from '../algorithm/initial.ts';
 import { type Proposal, stepOf, steps } from '../algorithm/messages.ts';
-import { quorumsOf } from '../algorithm/quorum.ts';
+import { leastQuorums } from '../algorithm/quorum.ts';
 
 const SOURCE = 'Lamport, Paxos Made Simple, 2001';
 
@@ -127,9 +127,8 @@ export const chosenForGood: Claim<readonly Attempt[], Step<typeof steps, 'propos
 };
 
 /** Where a changed rule asks for more acceptors, as Flexible Paxos may, a mere majority chooses nothing. */
-function majorityIn({ processes, rules }: LiveWorld): number {
-  const { length } = those('acceptor', processes);
-  return Math.max(majorityOf(length), quorumsOf(rules, length).accepts);
+function majorityIn({ processes, rulesOf }: LiveWorld): number {
+  return Math.max(majorityOf(those('acceptor', processes).length), leastQuorums(processes, rulesOf).accepts);
 }
 
 function proposed(attempts: readonly Attempt[], step: FoundStep<Proposal>): readonly Attempt[] {

@@ -2,11 +2,10 @@
 
 import { changesIn, type ProcessId, type RunSoFar, type Scenario } from '../../../core/sim/define.ts';
 import { ballotText } from '../algorithm/ballot.ts';
-import { those } from '../algorithm/cast.ts';
 import { acceptsAtStart, valuesAtStart } from '../algorithm/initial.ts';
 import { flaws } from '../algorithm/listing.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { type Quorums, quorumsOf } from '../algorithm/quorum.ts';
+import { leastQuorums, type Quorums } from '../algorithm/quorum.ts';
 
 interface Chosen {
   readonly value: string;
@@ -14,8 +13,9 @@ interface Chosen {
   readonly of: readonly ProcessId[];
 }
 
-export function quorumsIn(scenario: Scenario): Quorums {
-  return quorumsOf(changesIn(scenario, { flaws }), those('acceptor', scenario.processes).length);
+/** Those of one process, or else the smallest that any process asks for. */
+export function quorumsIn(scenario: Scenario, only?: ProcessId): Quorums {
+  return leastQuorums(scenario.processes, (process) => changesIn(scenario, { flaws }, only ?? process));
 }
 
 export function chosenValues(

@@ -87,7 +87,7 @@ function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
   if (scenario.faults.length === 0) return undefined;
   const acceptors = those('acceptor', scenario.processes);
   const reached = inReach(world(), who, acceptors).length;
-  const needed = quorumsIn(scenario).promises;
+  const needed = quorumsIn(scenario, who).promises;
   if (reached >= needed || needed > acceptors.length) return undefined;
   const fault = say`is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
   const isMinority = reached < majorityOf(acceptors.length);

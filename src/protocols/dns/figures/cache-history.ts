@@ -49,7 +49,6 @@ export interface CacheHistory {
 const MILLION = 1_000_000;
 
 export function scanCaches(scenario: Scenario): Scan<CacheHistory> {
-  const rules = changesIn(scenario, { flaws });
   const editions = new Map<string, Edition[]>();
   for (const [name, value] of Object.entries(scenario.initial[AUTHORITY] ?? {}))
     editions.set(name, [{ name, version: 1, value: String(value), from: 0, until: null }]);
@@ -77,6 +76,7 @@ export function scanCaches(scenario: Scenario): Scan<CacheHistory> {
     else if (step?.name === 'answer') given.push({ ...step.detail, resolver, at });
     else if (step?.name === 'store') {
       const { ttl, ...record } = step.detail;
+      const rules = changesIn(scenario, { flaws }, resolver);
       const held = {
         ...record,
         resolver,

@@ -18,7 +18,7 @@ import {
 } from '../../raft/algorithm/embedded.ts';
 import { storesOf } from './cast.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
-import type { LeaseInput } from './options.ts';
+import { type LeaseInput, type Terms, ttlOf } from './options.ts';
 import { deny, expires, type Lease, mayGrant, mayRelease, mayRenew, tokenFor } from './store.ts';
 
 const KEY = 'lease';
@@ -35,7 +35,7 @@ interface Proposed {
   readonly request: number;
 }
 
-export interface GroupContext extends Pick<LeaseInput, 'id' | 'options' | 'rules'> {
+export interface GroupContext extends Terms, Pick<LeaseInput, 'id' | 'rules'> {
   readonly part: 'group';
   readonly member: Member;
   /** What the start of the Raft inside has brought about, until `openGroup` hands it on. */
@@ -49,12 +49,13 @@ export interface GroupContext extends Pick<LeaseInput, 'id' | 'options' | 'rules
 export type GroupOutcome = Reaction<GroupContext>;
 
 export function createGroup(input: LeaseInput<Partial<MemberStorage & { readonly token: number }>>): GroupContext {
-  const { id, processes, options, rules, stable, reading } = input;
+  const { id, processes, options, processOptions = {}, rules, stable, reading } = input;
   const [member, opening] = startMember(input, storesOf(processes), stable);
   return {
     part: 'group',
     id,
     options,
+    processOptions,
     member,
     opening,
     firstToken: stable?.token ?? 0,
@@ -89,11 +90,11 @@ export function heldIn({ member, firstToken, rules }: GroupContext): Held {
 
 /** A change of the lease that has been applied is told and answered by the leader; a new leader grants the time anew. */
 function follow(before: GroupContext, [member, effects]: Reaction<Member>, { reading }: WithReading): GroupOutcome {
-  const { ttl } = before.options;
   const leads = isInCharge(member);
   const opened = leads && !isInCharge(before.member);
   const changed = decidedValue(member, KEY) !== decidedValue(before.member, KEY);
-  const deadline = opened || changed ? reading.monotonic + ttl : before.deadline;
+  const deadline =
+    opened || changed ? reading.monotonic + ttlOf(before, heldIn({ ...before, member }).holder) : before.deadline;
   const context = { ...before, member, deadline };
   if (!leads) return [{ ...context, proposed: null }, effects];
   if (!changed) return [context, effects];
@@ -101,7 +102,9 @@ function follow(before: GroupContext, [member, effects]: Reaction<Member>, { rea
   const { proposed } = context;
   // Without a proposal, a new leader tells what it has found in the log.
   const how = proposed?.how ?? (is.holder === null ? 'expire' : is.token > was.token ? 'grant' : 'renew');
-  const told = step(how, { client: is.holder ?? proposed?.to ?? was.holder, token: is.token, ttl });
+  const client = is.holder ?? proposed?.to ?? was.holder;
+  const ttl = ttlOf(context, client);
+  const told = step(how, { client, token: is.token, ttl });
   const grant: Grant = { request: proposed?.request ?? 0, token: is.token, ttl, until: reading.wall + ttl };
   const answered =
     is.holder !== null && proposed?.to ? [send(proposed.to, how === 'grant' ? 'Grant' : 'Renewed', grant)] : [];
@@ -134,7 +137,7 @@ function serveAcquire(context: GroupContext, event: Of<'Acquire'>): GroupOutcome
   const { from, payload, reading } = event;
   const { request } = payload;
   const held = heldIn(context);
-  const { ttl } = context.options;
+  const ttl = ttlOf(context, from);
   if (mayGrant(held, { client: from, request })) {
     const next = { ...held, holder: from, token: tokenFor(held, event), request, renewals: 0 };
     return change(context, next, { how: 'grant', to: from, request }, event);

@@ -8,14 +8,17 @@ import { partOf, storesOf } from './cast.ts';
 export const options = defineOptions({
   ttl: {
     title: 'Time to live',
-    hint: 'How long a lease lasts if its holder does not renew it.',
+    hint: 'How long a lease lasts if its holder does not renew it. A client with a value of its own is granted leases of that length.',
+    perProcess: true,
+    usedBy: holders,
     fallback: 1000 * MS,
     min: 10 * MS,
     dial: { from: 100 * MS, to: 3000 * MS, step: 50 * MS },
   },
   renewEvery: {
     title: 'Renewal interval',
-    hint: 'How long after a grant or a renewal a holder renews the lease again.',
+    hint: 'How long after a grant or a renewal a holder renews the lease again. For a client with a time to live of its own, it changes in proportion.',
+    scalesWith: 'ttl',
     perProcess: true,
     fallback: 400 * MS,
     usedBy: holders,
@@ -69,6 +72,8 @@ export const options = defineOptions({
   assumedDrift: {
     title: 'Assumed drift',
     hint: 'How much slower a holder’s clock may run than the clock that judges expiry, in ppm. The holder trusts its lease for that much less.',
+    perProcess: true,
+    usedBy: holders,
     kind: 'integer',
     unit: 'ppm',
     fallback: 1000,
@@ -105,6 +110,13 @@ export const options = defineOptions({
 export type LeaseOptions = OptionsOf<typeof options>;
 /** What processes are started with. */
 export type LeaseInput<Stable = unknown> = ProcessInput<LeaseOptions, Stable>;
+
+export type Terms = Pick<LeaseInput, 'options' | 'processOptions'>;
+
+/** How long the store lets this client's lease last. */
+export function ttlOf({ options, processOptions }: Terms, client: ProcessId | null | undefined): number {
+  return processOptions?.[client ?? '']?.ttl ?? options.ttl;
+}
 
 export function clientsJudge({ options }: { readonly options: { readonly expiry?: unknown } }): boolean {
   return options.expiry === 'clients';

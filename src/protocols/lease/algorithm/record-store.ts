@@ -1,7 +1,9 @@
 /** With `expiry=clients`, the store ends no lease. It keeps one record, which clients read and compare-and-swap. */
+
 import { present } from '../../../core/base/assert.ts';
 import { rulesOver } from '../../../core/rules/rule.ts';
 import { type Of, type StoreEvent, send, step } from './messages.ts';
+import { ttlOf } from './options.ts';
 import { deny, mayRelease, mayRenew, release, type StoreContext, type StoreOutcome, tokenFor } from './store.ts';
 
 const rule = rulesOver(({ rules }: StoreContext) => rules, {
@@ -31,7 +33,7 @@ export function swap(context: StoreContext, event: StoreEvent): StoreOutcome {
   if (!isAllowed) return [context, deny(context, from, request, isNew ? context.token : event.payload.token)];
   const next = isNew ? { ...context, holder: from, token: tokenFor(context, event) } : context;
   const { holder, token } = next;
-  const { ttl } = context.options;
+  const ttl = ttlOf(context, holder);
   const reply = send(from, isNew ? 'Grant' : 'Renewed', { request, token, ttl, until: reading.wall + ttl, version });
   return [{ ...next, version }, [step(isNew ? 'grant' : 'renew', { client: holder, token, ttl }), reply]];
 }

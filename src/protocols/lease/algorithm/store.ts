@@ -2,7 +2,7 @@
 import { rulesOver } from '../../../core/rules/rule.ts';
 import type { Effect, ProcessId, WithReading } from '../../../core/sim/define.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
-import { clientsJudge, type LeaseInput } from './options.ts';
+import { clientsJudge, type LeaseInput, type Terms, ttlOf } from './options.ts';
 
 /** On stable storage before anybody hears of a grant. */
 export interface StoreStable {
@@ -16,7 +16,7 @@ export interface StoreStable {
 /** What the rules read, in a single store and in a group. */
 export type Lease = StoreStable & Pick<LeaseInput, 'rules'>;
 
-export interface StoreContext extends Lease, Pick<LeaseInput, 'id' | 'options'> {
+export interface StoreContext extends Lease, Terms, Pick<LeaseInput, 'id'> {
   readonly part: 'store';
   /** Reading of the own monotonic clock at which the lease ends. */
   readonly deadline: number;
@@ -42,16 +42,19 @@ const rule = rulesOver(({ rules }: Lease) => rules, {
  * After a restart the store cannot know how much of the lease has passed, so a holder has it whole once more:
  * waiting too long is slow, not wrong.
  */
-export function createStore({ id, options, rules, reading }: LeaseInput): StoreContext {
+export function createStore(input: LeaseInput<Partial<Pick<Lease, 'holder'>>>): StoreContext {
+  const { id, options, processOptions = {}, rules, stable, reading } = input;
+  const ttl = ttlOf(input, stable?.holder);
   return {
     part: 'store',
     id,
     options,
+    processOptions,
     token: 0,
     holder: null,
     request: 0,
-    deadline: reading.monotonic + options.ttl,
-    remaining: options.ttl,
+    deadline: reading.monotonic + ttl,
+    remaining: ttl,
     version: 0,
     rules,
   };
@@ -100,7 +103,7 @@ export function tokenFor(lease: Lease, { payload: { request }, reading }: Of<'Ac
 
 export function grant(context: StoreContext, event: Of<'Acquire'>): StoreOutcome {
   const { from, payload, reading } = event;
-  const { ttl } = context.options;
+  const ttl = ttlOf(context, from);
   const token = tokenFor(context, event);
   const granted = prolonged({ ...context, token, holder: from, request: payload.request }, reading.monotonic);
   const reply = send(from, 'Grant', answer(granted, payload.request, reading.wall));
@@ -125,9 +128,10 @@ export const mayRenew = rule('may-renew', {
 });
 
 export function renew(context: StoreContext, { from, payload, reading }: Of<'Renew'>): StoreOutcome {
-  const { holder, token, options } = context;
+  const { holder, token } = context;
+  const ttl = ttlOf(context, holder);
   const reply = send(from, 'Renewed', answer(context, payload.request, reading.wall));
-  return [prolonged(context, reading.monotonic), [step('renew', { client: holder, token, ttl: options.ttl }), reply]];
+  return [prolonged(context, reading.monotonic), [step('renew', { client: holder, token, ttl }), reply]];
 }
 
 export function denyRenewal(context: StoreContext, { from, payload }: Of<'Renew'>): StoreOutcome {
@@ -135,13 +139,8 @@ export function denyRenewal(context: StoreContext, { from, payload }: Of<'Renew'
 }
 
 /** Also of a member of a group. */
-export function deny(
-  { id, options }: Pick<LeaseInput, 'id' | 'options'>,
-  to: ProcessId,
-  request: number,
-  token: number,
-) {
-  return [step('deny', { client: to, token, ttl: options.ttl }), send(to, 'Deny', { request, store: id })];
+export function deny(store: Terms & Pick<LeaseInput, 'id'>, to: ProcessId, request: number, token: number) {
+  return [step('deny', { client: to, token, ttl: ttlOf(store, to) }), send(to, 'Deny', { request, store: store.id })];
 }
 
 export const mayRelease = rule('may-release', {
@@ -183,15 +182,16 @@ export function upToDate<Event extends StoreEvent>(
 }
 
 function free(context: StoreContext, how: 'release' | 'expire', client: ProcessId | null): StoreOutcome {
-  const { token, options } = context;
-  return [{ ...context, holder: null }, [step(how, { client, token, ttl: options.ttl })]];
+  const { token } = context;
+  return [{ ...context, holder: null }, [step(how, { client, token, ttl: ttlOf(context, client) })]];
 }
 
 function prolonged(context: StoreContext, now: number): StoreContext {
-  const { ttl } = context.options;
+  const ttl = ttlOf(context, context.holder);
   return { ...context, deadline: now + ttl, remaining: ttl };
 }
 
-function answer({ token, options }: StoreContext, request: number, wall: number): Grant {
-  return { request, token, ttl: options.ttl, until: wall + options.ttl };
+function answer(context: StoreContext, request: number, wall: number): Grant {
+  const ttl = ttlOf(context, context.holder);
+  return { request, token: context.token, ttl, until: wall + ttl };
 }

@@ -72,7 +72,9 @@ function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWor
   const rate = (process: ProcessId) => 1_000_000 + (drifts[process] ?? 0);
   const rates = (part: 'holder' | 'store') => playing(part, world.processes).map(rate);
   const judges = world.option('expiry') === 'clients' ? 'holder' : 'store';
-  return lagsTooFar(rates('holder'), rates(judges), Number(world.option('assumedDrift')));
+  return playing('holder', world.processes).some((holder) =>
+    lagsTooFar([rate(holder)], rates(judges), Number(world.option('assumedDrift', holder))),
+  );
 }
 
 /** The claim that is meant by “at most one holder acts at a time”: effects come in the order of the leases. */

@@ -7,9 +7,10 @@ import {
   connectedBothWays,
   type EventId,
   type Finding,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type ProcessId,
-  rangeOf,
   type TraceEvent,
   type TrueTime,
   undecided,
@@ -37,7 +38,7 @@ const grantedInTime: Claim<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const granted = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout')));
+export const granted = whileTimely(grantedInTime, (world) => lowestOf(world, 'requestTimeout'));
 
 function look(
   before: Waiting,
@@ -71,8 +72,7 @@ function canTalk(world: LiveWorld, process: ProcessId): boolean {
 }
 
 function timeoutOf(world: LiveWorld): number {
-  const [, retry] = rangeOf(world.option('retry'));
-  return TOLERANCE * (Number(world.option('ttl')) / 4 + retry + Number(world.option('requestTimeout')));
+  return TOLERANCE * (highestOf(world, 'ttl') / 4 + highestOf(world, 'retry') + highestOf(world, 'requestTimeout'));
 }
 
 function say({ since, progress }: Waiting, world: LiveWorld): Finding {

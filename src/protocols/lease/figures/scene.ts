@@ -15,7 +15,7 @@ import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../dr
 import { playing } from '../algorithm/cast.ts';
 import { type HolderContext, holderMachine, timeLeft } from '../algorithm/holder.ts';
 import { lastStep, losesUpdate, payloadAt, stepsIn } from '../algorithm/messages.ts';
-import { clientsJudge } from '../algorithm/options.ts';
+import { clientsJudge, ttlOf } from '../algorithm/options.ts';
 import { isCurrentToken, isCurrentVersion, type ResourceContext, resourceMachine } from '../algorithm/resource.ts';
 import { leaseIn, storeMachine } from '../algorithm/store-machine.ts';
 import { currentGrant, forgottenBy, isForged, leasesExpire, writeUnderWay } from '../story/owner.ts';
@@ -61,7 +61,7 @@ function storeCard({ id, snapshot, clock, status }: ProcessState, world: World, 
   const rest = isCounting ? Math.max(0, state.deadline - clock.monotonic) : 0;
   const left: Row = !leasesExpire(world)
     ? { label: 'expires', value: 'never' }
-    : { label: isCounting ? `${(rest / 1e6).toFixed(1)} s left` : 'time left', level: rest, of: state.options.ttl };
+    : { label: isCounting ? `${(rest / 1e6).toFixed(1)} s left` : 'time left', level: rest, of: ttlOf(state, holder) };
   if (state.part === 'group') {
     const newest = lastStep('role', run.trace, ({ detail }) => detail.role === 'leader');
     const isDeposed = state.member.raft.value === 'leader' && (newest?.process ?? id) !== id;

@@ -69,3 +69,8 @@ export function isForged({ client, token }: Pick<Served, 'client' | 'token'>, tr
   if (!lastStep('forge', trace, ({ process, detail }) => process === client && detail.forged === token)) return false;
   return !lastStep('grant', trace, ({ detail }) => detail.client === client && detail.token === token);
 }
+
+/** The length of this client's leases. */
+export function ttlAt(world: World, client: ProcessId): number {
+  return stateIn(holderMachine, world, client)?.options.ttl ?? 0;
+}

@@ -2,17 +2,25 @@
 
 import { say, type Words } from '#say';
 import { joined, lengthText } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/recent-history.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
 import { type Forgery, lastStep } from '../algorithm/messages.ts';
+import { clientsJudge } from '../algorithm/options.ts';
 import { maySwap } from '../algorithm/record-store.ts';
 import { mayGrant, mayRelease } from '../algorithm/store.ts';
 import { mayTakeOver } from '../algorithm/takeover.ts';
 import { shownToken } from '../algorithm/update.ts';
-import { forgottenBy, isForged, writeUnderWay } from './owner.ts';
+import { forgottenBy, isForged, ttlAt, writeUnderWay } from './owner.ts';
 import { NO_MESSAGES } from './tell-store.ts';
 
 /** The rules by which a client knows when its lease ends. */
@@ -53,7 +61,9 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   const heldSince = lastStep('role', past, ({ process }) => process === who)?.at ?? event.at;
   const forgotten = forgottenBy(store, heldSince, world(), { scenario, trace: past });
   const isForgotten = forgotten !== undefined && forgotten !== 'its last token';
-  const cause = isForgotten ? say`${store} forgot the lease of ${who} in a crash.` : tellClock(at);
+  const cause = isForgotten
+    ? say`${store} forgot the lease of ${who} in a crash.`
+    : (tellLengths(at, owner) ?? tellClock(at));
   const fault = say`${who} still believes that it holds the lease`;
   const settled = say`has granted it to ${owner}`;
   const isCutOff = tellObstacles(world(), who, [store]) !== '';
@@ -78,6 +88,16 @@ function tellEnd({ who, scenario, decided }: Occasion): Words {
   return now >= validUntil && now < validUntil + margin
     ? say`its lease ends within its safety margin of ${lengthText(margin)}`
     : say`its lease is over`;
+}
+
+/** Where the clients judge expiry, each does so by its own time to live. */
+function tellLengths({ who, scenario, world }: Occasion, owner: ProcessId | null | undefined): Words | undefined {
+  if (!owner || !clientsJudge(scenario)) return undefined;
+  const own = ttlAt(world(), who);
+  const other = ttlAt(world(), owner);
+  return other < own
+    ? say`${who} counts ${lengthText(own)} for a lease, and ${owner} only ${lengthText(other)}.`
+    : undefined;
 }
 
 function tellClock({ who, event: { at }, world, decided }: Occasion): Words | undefined {

@@ -18,7 +18,7 @@ import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
 import { clientsJudge } from '../algorithm/options.ts';
 import { mayGrant, mayRelease, mayRenew, nextToken } from '../algorithm/store.ts';
-import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf } from './owner.ts';
+import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf, ttlAt } from './owner.ts';
 
 export const NO_MESSAGES = { chain: 0, effects: false };
 
@@ -182,7 +182,8 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
 }
 
 function ofUsualDenial(at: AtStep<LeaseStep>, holder: string, since: number): Telling {
-  const { client, ttl } = at.detail;
+  const { client } = at.detail;
+  const ttl = ttlAt(at.world(), holder);
   const hasRenewed = lastExtension(at.past) > since;
   const settled = say`${holder} ${hasRenewed ? say`has renewed in time` : 'holds the lease'}`;
   const now = say`${client} is denied`;

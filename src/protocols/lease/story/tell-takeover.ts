@@ -1,4 +1,5 @@
 /** The sentences of a lease whose expiry the clients judge. */
+
 import { say } from '#say';
 import { exactLength, roundedLength } from '../../../core/base/words.ts';
 import { type AtArrival, type AtStep, type Telling, withStatus } from '../../../core/sim/define.ts';
@@ -6,6 +7,7 @@ import { type LeaseRecord, type LeaseStep, lastStep } from '../algorithm/message
 import { maySwap } from '../algorithm/record-store.ts';
 import { nextToken } from '../algorithm/store.ts';
 import { mayTakeOver } from '../algorithm/takeover.ts';
+import { ttlAt } from './owner.ts';
 
 export function ofRecord({
   who,
@@ -22,7 +24,14 @@ export function ofRecord({
     const weight = withStatus(world(), 'up', [holder]).length > 0 ? 'turn' : 'key';
     return { ...reading, text, title: `${who} sees version ${version}`, weight };
   }
-  const seen = say`By its own clock, ${who} has seen version ${version} for ${roundedLength(unchangedFor)}, and a lease lasts ${exactLength(Number(decision.facts.ttl))}.`;
+  const ttl = Number(decision.facts.ttl);
+  const ofHolder = ttlAt(world(), holder);
+  const length = exactLength(ttl);
+  const lasts =
+    ofHolder === ttl
+      ? say`a lease lasts ${length}`
+      : say`it takes a lease to last ${length}, but that of ${holder} lasts ${exactLength(ofHolder)}`;
+  const seen = say`By its own clock, ${who} has seen version ${version} for ${roundedLength(unchangedFor)}, and ${lasts}.`;
   if (!decision.result) return { ...reading, text: say`${seen} It waits.`, title: `${who} waits`, weight: 'detail' };
   const text = say`${seen} It <now>judges the lease expired</now>, and tries a compare-and-swap.`;
   return { ...reading, text, title: `${who} judges it expired`, weight: 'key' };

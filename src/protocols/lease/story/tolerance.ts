@@ -7,20 +7,18 @@ import {
   majorityNeed,
   type ProcessId,
   reasonTable,
-  statesIn,
   type Tolerance,
 } from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
-import { holderMachine } from '../algorithm/holder.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
-import { currentGrant } from './owner.ts';
+import { currentGrant, ttlAt } from './owner.ts';
 
 type Run = Incident<typeof messages, typeof steps>;
 
 const UPDATING = ['Fetch', 'Value', 'Write', 'Written'] as const;
 
 const holderIn = ({ trace }: Run): ProcessId => currentGrant(trace)?.detail.client ?? '';
-const ttlIn = ({ world }: Run): number => statesIn(holderMachine, world)[0]?.options.ttl ?? 0;
+const ttlIn = (run: Run): number => ttlAt(run.world, holderIn(run));
 const renewalIn = (run: Run) => run.later('renew').findLast(({ detail }) => detail.client === holderIn(run));
 const lastHit = ({ hit }: Run): EventId => hit().at(-1)?.id ?? 0;
 

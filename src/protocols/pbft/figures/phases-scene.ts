@@ -7,7 +7,7 @@ import { commandText, isSameProposal, messageOf, stepOf } from '../algorithm/mes
 import { primaryOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary } from '../algorithm/state.ts';
-import { neededIn } from './needed.ts';
+import { neededBy } from './needed.ts';
 import { scene } from './scene.ts';
 
 export function phasesScene(world: World, run: RunSoFar): Scene {
@@ -93,7 +93,7 @@ function tallyOf(inbox: Inbox, scenario: Scenario): Tally | undefined {
   if (latest?.type === 'Prepare' || latest?.type === 'Commit')
     return votesOf(inbox, latest.type, latest.payload.view, scenario);
   if (latest?.type !== 'Reply') return undefined;
-  const needed = neededIn(scenario).Reply;
+  const needed = neededBy(inbox.process, scenario).Reply;
   const replies = inbox.heard.map(messageOf).flatMap((one) => (one?.type === 'Reply' ? one.payload : []));
   const votes = scenario.processes.map((id) => {
     const reply = replies.find(({ replica, request }) => replica === id && request === latest.payload.request);
@@ -122,7 +122,7 @@ function votesOf(inbox: Inbox, type: 'Prepare' | 'Commit', view: number, scenari
     if (heard.some((send) => send.process === id && agrees(send))) return true;
     return heardInBand.some((send) => send.process === id) ? false : undefined;
   });
-  return counted(votes, neededIn(scenario)[type]);
+  return counted(votes, neededBy(process, scenario)[type]);
 }
 
 function counted(votes: Tally['votes'], needed: number): Tally {

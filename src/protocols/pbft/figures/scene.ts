@@ -15,7 +15,7 @@ import { type Entry, entryText, isSameCommand } from '../algorithm/messages.ts';
 import { votesFor } from '../algorithm/phases.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, type Replica, slotOf } from '../algorithm/state.ts';
-import { type Needed, neededIn } from './needed.ts';
+import { type Needed, neededBy } from './needed.ts';
 
 /** A card shows its latest numbers. */
 const SHOWN = 2;
@@ -24,12 +24,12 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const liars = liarsAt(scenario, world.at);
   const loyal = statesIn(replica, world).filter(({ self }) => !liars.includes(self.id));
   const { processes, clients } = scenario;
-  const needed = neededIn(scenario);
   const square = [processes.filter((_, place) => place % 3 === 0), processes.slice(1, 3)];
   return {
     layout: processes.length > 4 ? 'ring' : { columns: [clients, ...square].filter(({ length }) => length > 0) },
     cards: cardsOf(world, (process) => {
       const state = stateOf(replica, process.snapshot);
+      const needed = neededBy(process.id, scenario);
       if (state === undefined) return cardOfClient(process, trace, needed.Reply);
       const role = state.isChanging ? 'wants' : isPrimary(state) ? 'primary,' : 'backup,';
       const card = { role: `${role} view ${state.view}`, rows: rowsOf(state, needed) };

@@ -46,7 +46,8 @@ export const OPERATION_STEPS = ['begin', 'version', 'read', 'write'];
 /** Finds an operation that ends with an older entry than one of the kind `after`, which finished before it began. */
 export function findMiss(after: Kind, known: Floors, world: LiveWorld, event: TraceEvent): Found {
   const floors = after === 'write' ? withStart(known, world, event) : known;
-  return ordersByTag(world.rules) ? missByTag(after, floors, event) : missByTime(after, floors, world, event);
+  const isByTag = [...world.processes, ...world.clients].map(world.rulesOf).every(ordersByTag);
+  return isByTag ? missByTag(after, floors, event) : missByTime(after, floors, world, event);
 }
 
 export function eventsOf({ earlier, later }: Miss): readonly EventId[] {

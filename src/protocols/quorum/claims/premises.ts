@@ -56,8 +56,11 @@ function whyNoOverlap(world: LiveWorld): string | undefined {
   const sum = size('R') + size('W');
   if (sum <= replicas.length) {
     // A changed rule can earn the promise with larger quorums. With smaller ones it breaks it.
-    const used = quorumsOf({ rules: world.rules, replicas, readQuorum: size('R'), writeQuorum: size('W') });
-    if (used.readQuorum + used.writeQuorum <= replicas.length)
+    const users = world.clients.length > 0 ? world.clients : replicas;
+    const sizes = { replicas, readQuorum: size('R'), writeQuorum: size('W') };
+    const used = [...new Set(users.map(world.rulesOf))].map((rules) => quorumsOf({ ...sizes, rules }));
+    const least = (quorum: 'readQuorum' | 'writeQuorum') => Math.min(...used.map((one) => one[quorum]));
+    if (least('readQuorum') + least('writeQuorum') <= replicas.length)
       return `R + W = ${sum} is not more than N = ${replicas.length}, so a read can miss a write`;
   }
   return world.option('sloppy') && world.processes.some(isStandIn)

@@ -96,11 +96,13 @@ function outageOf(world: World): Outage | undefined {
   const clients = statesIn(client, world);
   const [first] = clients;
   if (first === undefined) return undefined;
-  const { readQuorum, writeQuorum } = quorumsOf(first.setup);
   const { replicas, standIns, id } = first.setup;
   const all = [...replicas, ...standIns];
-  const most = Math.max(...clients.map(({ setup }) => inReach(world, setup.id, all).length));
-  if (most >= Math.max(readQuorum, writeQuorum)) return undefined;
-  const which = most >= readQuorum ? 'write ' : most >= writeQuorum ? 'read ' : '';
+  const reaches = (quorum: 'readQuorum' | 'writeQuorum') =>
+    clients.some(({ setup }) => inReach(world, setup.id, all).length >= quorumsOf(setup)[quorum]);
+  const canRead = reaches('readQuorum');
+  const canWrite = reaches('writeQuorum');
+  if (canRead && canWrite) return undefined;
+  const which = canRead ? 'write ' : canWrite ? 'read ' : '';
   return { text: say`No client can reach a ${which}quorum.`, reason: tellObstacles(world, id, all) };
 }

@@ -5,7 +5,7 @@
  * the page loads first.
  */
 
-import { NO_CHANGES } from '../../../core/sim/changes/rule-changes.ts';
+import { NO_CHANGES } from '../../../core/sim/changes/rule-lines.ts';
 import { defaultsOf } from '../../../core/sim/define/options.ts';
 import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../../core/sim/define.ts';
 import { type Effect, type ProcessEvent, start, transition } from '../../../core/sim/statechart/actor.ts';

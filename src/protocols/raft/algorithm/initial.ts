@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
-import { NO_CHANGES } from '../../../core/sim/changes/rule-changes.ts';
+import { NO_CHANGES } from '../../../core/sim/changes/rule-lines.ts';
 import type { Json } from '../../../core/sim/define.ts';
 import { isUpToDate } from './election.ts';
 import { append, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';

@@ -1,6 +1,8 @@
 /** Each account as a row of versions along the time axis, with the audit's timestamp as a line through both. */
+
 import { roundedLength } from '../../../core/base/words.ts';
 import {
+  changedRuleIds,
   MS,
   type ProcessId,
   type RunSoFar,
@@ -51,7 +53,7 @@ export function versionsChart(world: World, run: RunSoFar): Scene {
 function timestampLine({ begun }: ShownAudit, [from, to]: Pair, scenario: Scenario): XyElement {
   const { timestamp } = begun.detail;
   const epsilon = epsilonOf(scenario);
-  const isExplained = epsilon >= PAGE / 10 && scenario.rules?.['audit-timestamp'] === undefined;
+  const isExplained = epsilon >= PAGE / 10 && !changedRuleIds(scenario).includes('audit-timestamp');
   const origin = isExplained ? ` (its clock + ${roundedLength(epsilon)} margin)` : '';
   const at = Math.min(to, Math.max(from, timestamp * MS));
   return { rule: 'x', at, color: 'now', strong: true, label: `audit’s timestamp: ${timestamp}${origin}` };

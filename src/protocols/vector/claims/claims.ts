@@ -90,7 +90,9 @@ function held(
     observe(past, world, event) {
       const now = stampedIn<Vector>(event);
       if (now === undefined) return [past, undefined];
-      const hasFallen = past.hasFallen || (Object.keys(world.rules).length > 0 && falls(past.stamps, now));
+      const hasFallen =
+        past.hasFallen ||
+        (world.processes.some((one) => Object.keys(world.rulesOf(one)).length > 0) && falls(past.stamps, now));
       return [{ stamps: withStamp(past.stamps, now), hasFallen }, judge(past, world, now)];
     },
   };
