@@ -39,6 +39,27 @@ test('a rule shows its values, and is changed by typing, shared and undone', { t
   await expect(rule).toContainText('changed');
 });
 
+test('a rule is changed for one process, shared and restored', async ({ page }) => {
+  await open(page, VOTE, 11);
+  await inspect(page, 'Rules');
+  const rule = page.locator('[data-rule="up-to-date"]');
+  await button(rule, 'Change').click();
+  await rule.getByLabel('For').selectOption('S3');
+  await rule.getByRole('textbox').fill('true');
+  await button(rule, 'Apply').click();
+  await expect(page).toHaveURL(/rule_S3_up-to-date/);
+  await expect(page.getByText(/For S3, “.*” is no longer checked/).first()).toBeVisible();
+  await expectClean(page);
+  const link = page.url();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await inspect(page, 'Rules');
+  await expect(rule).toContainText('For S3 alone:');
+  await expect(rule.locator('s')).toHaveCount(0);
+  await button(rule, 'Restore for S3').click();
+  await expect(page).not.toHaveURL(/up-to-date/);
+});
+
 test('a guard leads to its rule, and the map and Compare follow a change', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await open(page, ['raft processes=3 duration=600ms', '@400ms C1 write x=1'], 0);

@@ -8,6 +8,7 @@ import { originalResult, usesIn, versionOf } from '../../src/core/rules/rule.ts'
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { hasDeparted } from '../../src/core/sim/changes/first-departures.ts';
 import { changesIn, isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
+import { lineKey } from '../../src/core/sim/changes/rule-lines.ts';
 import { decisionsAt } from '../../src/core/sim/engine/decisions.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { machineFor } from '../../src/core/sim/protocol/runtime.ts';
@@ -102,12 +103,28 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
     expect(traceHash(runToEnd(typed, protocol).trace)).toBe(traceHash(trace));
   });
 
+  it.each(flaws.filter(({ changes }) => changes).slice(0, 2))('act alike if each process has $id by itself', (flaw) => {
+    const { scenario, trace } = galleryRun(`${id}/${flaw.exposedBy}`);
+    const plain = { ...scenario, flaws: scenario.flaws.filter((one) => one !== flaw.id) };
+    const runWith = (owners) => {
+      const lines = Object.entries(flaw.changes).flatMap(([rule, text]) =>
+        owners.map((one) => [lineKey(rule, one), text]),
+      );
+      return runText(printText(withRules(plain, protocol, Object.fromEntries(lines)), protocol));
+    };
+    const [singly, together] = [runWith(trace.lanes), runWith([undefined])];
+    expect(traceHash(singly.trace)).toBe(traceHash(trace));
+    expect(singly.verdicts).toEqual(together.verdicts);
+    expect(singly.departures).toEqual(together.departures);
+  });
+
   it.each([...Array(sampled(casesPerProtocol(10))).keys()])('survive random changes in case %i', (number) => {
     const pick = picker(SEED, `rules/${id}/${number}`);
     const opened = number % 2 === 0 ? clickedRun(id, number / 2) : galleryRun(`${id}/${pick(gallery).path}`);
     const base = { ...opened.scenario, flaws: [] };
+    const owner = number % 3 === 1 ? picker(SEED, `owner/${id}/${number}`)(opened.trace.lanes) : undefined;
     const lines = Array.from({ length: pick([1, 1, 2, 3]) }, () => pick(rules)).map((rule) => [
-      rule.id,
+      lineKey(rule.id, owner),
       randomText(rule, protocol, pick),
     ]);
     const text = printText(withRules(base, protocol, Object.fromEntries(lines)), protocol);

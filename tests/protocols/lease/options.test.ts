@@ -63,3 +63,34 @@ describe('expiry that the clients judge', () => {
     expect(() => runText('lease processes=K1,K2,K3,S1,R1\nset expiry=clients')).toThrow('single store');
   });
 });
+
+describe('a client’s own time to live', () => {
+  const OWN = 'lease duration=8s\nset S1 ttl=4s\nset S2 retry=500ms';
+
+  it('lets another client, which judges by a shorter one, take a lease that is still trusted', () => {
+    const run = runText(`${OWN}\nset expiry=clients`);
+    expect(grants(run)).toEqual(['S1 1', 'S2 2']);
+    expect(run.matches.map(({ situation }) => situation)).toContain('lost-lease-trusted');
+    expect(run.verdicts.filter(({ holds }) => holds === false)).toEqual([]);
+    expect(outcomeOf(run)).toMatchObject({ result: 'allowed' });
+  });
+
+  it('is safe there if the client renews often enough', () => {
+    expect(grants(runText(`${OWN}\nset expiry=clients\nset S1 renewEvery=400ms`))).toEqual(['S1 1']);
+  });
+
+  it.each([
+    ['one store', '', 4_000_000],
+    ['a store that restarts', '\n@1.2s..1.3s crash K1', 4_000_000],
+    ['a group of stores', '', 4_000_000, ' processes=K1,K2,K3,S1,S2,R1'],
+  ])('is how long %s keeps its lease', (_, faults, length, cast = '') => {
+    const run = runText(`lease duration=9s${cast}\nset S1 ttl=4s\nset S2 retry=1s\n@1.1s isolate S1${faults}`);
+    const [first, second] = steps(run, 'grant');
+    expect([first.detail, second.detail]).toMatchObject([
+      { client: 'S1', ttl: length },
+      { client: 'S2', ttl: 1_000_000 },
+    ]);
+    expect(second.at - first.at).toBeGreaterThan(length);
+    expect(run.verdicts.filter(({ holds }) => holds === false)).toEqual([]);
+  });
+});

@@ -1,18 +1,16 @@
 /** One rule of the listing: its sentence and, when open, its expression with the values of a decision. */
 
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import * as strings from '#strings/rules.ts';
 import { timeText } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
 import { printValue, tokensOf } from '../../../core/rules/print-rule.ts';
 import { type RuleDefinition, versionOf } from '../../../core/rules/rule.ts';
 import { ruleWarning } from '../../../core/scenario/hints/rule-warning.ts';
-import { changesIn, isSameRule } from '../../../core/sim/changes/rule-changes.ts';
+import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
 import { type RuleLine, ruleLines } from '../../../core/sim/changes/rule-lines.ts';
 import type { Decision } from '../../../core/sim/engine/decisions.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
-import { setRule } from '../../../store/rule-edits.ts';
 import { nextUse } from '../../../story/next-use.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
@@ -23,9 +21,9 @@ import { session, useSimulation } from '../../document/session/session.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { whenWhole } from '../../document/session/when-whole.ts';
-import { closeEditor, draftKey, openEditor, typeRule, useRuleDrafts } from './drafts.ts';
 import { RuleEditor } from './rule-editor.tsx';
 import styles from './rules.module.css';
+import { useRuleEdit } from './use-rule-edit.ts';
 
 interface RuleRowProps {
   readonly rule: RuleDefinition;
@@ -38,32 +36,10 @@ interface RuleRowProps {
 export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
   const named = useNames();
   const { trace, protocol, scenario } = useSimulation();
-  const key = draftKey(protocol, rule.id);
-  const draft = useRuleDrafts((drafts) => drafts[key]);
   const heading = useRef<HTMLButtonElement>(null);
+  const { draft, owner, edit, type, finish } = useRuleEdit(rule, () => heading.current?.focus());
   const own = ruleLines(scenario).filter(({ id, process }) => id === rule.id && process !== undefined);
-  const [chosen, setChosen] = useState<ProcessId>();
-  const owner = [...scenario.processes, ...scenario.clients].find((id) => id === chosen);
-  const textOf = (process: ProcessId | undefined) => changesIn(scenario, protocol, process)[rule.id] ?? rule.is;
   const decidingLine = own.find(({ process }) => process === decision?.process);
-
-  const finish = (process: ProcessId | undefined, text?: string) => {
-    closeEditor(key);
-    if (text !== undefined && !isSameRule(rule, text, textOf(process))) {
-      const title = isSameRule(rule, text, process && changed) ? strings.wasRestored : strings.wasChanged;
-      session.edit(
-        setRule(protocol, rule.id, text, process),
-        title(process ? `${rule.id} (${named(process)})` : rule.id),
-      );
-    }
-    chooseRule(rule.id);
-    heading.current?.focus();
-  };
-  const edit = (process: ProcessId | undefined) => {
-    setChosen(process);
-    // What has been typed stays.
-    if (draft === undefined || draft === textOf(owner)) openEditor(key, textOf(process));
-  };
   return (
     <div className={styles.rule} data-rule={rule.id} data-open={isOpen} data-refuses={decision?.result === false}>
       <button
@@ -84,7 +60,7 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
           key={line.process}
           {...{ rule, line }}
           decision={line === decidingLine ? decision : undefined}
-          onRestore={isOpen && draft === undefined ? () => finish(line.process, textOf(undefined)) : undefined}
+          onRestore={isOpen && draft === undefined ? () => finish(line.process, changed ?? rule.is) : undefined}
         />
       ))}
       {isOpen && (
@@ -109,7 +85,7 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
           ) : (
             <RuleEditor
               {...{ rule, text: draft, process: owner, onChoose: edit }}
-              onType={(text) => typeRule(key, text)}
+              onType={type}
               onFinish={(text) => finish(owner, text)}
             />
           )}

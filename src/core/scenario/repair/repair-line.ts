@@ -136,7 +136,8 @@ function repairRule(text: string, { protocol, cast, names }: Vocabulary): string
   const known = rulesOf(protocol ?? {}).map(({ id }) => id);
   const [first, rest] = firstWord(withIds(text, names, '^', ':? '));
   const process = matchName(first, cast);
-  const isForOne = cast.includes(process) && !known.includes(matchName(plain(first), known)) && !rest.startsWith('"');
+  const isRule = (word: string) => known.includes(matchName(plain(word), known));
+  const isForOne = !isRule(first) && !rest.startsWith('"') && (cast.includes(process) || isRule(firstWord(rest)[0]));
   const [id, expression] = firstWord((isForOne ? rest : text).replace(/^([\w-]+) ?= ?/, '$1 '));
   return `${isForOne ? `${process} ` : ''}${matchName(plain(id), known)} ${inQuotes(expression)}`;
 }

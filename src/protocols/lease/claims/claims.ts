@@ -6,7 +6,9 @@ import {
   broken,
   type Claim,
   type EventId,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type ProcessId,
   type Situation,
   type Step,
@@ -27,7 +29,7 @@ interface Belief {
   readonly granted: Granted | null;
   /** By process: ppm its clock gains now. */
   readonly drifts: Readonly<Record<ProcessId, number>>;
-  /** A clock has left the assumed bound, or a lease was ended early: from then on nothing is promised. */
+  /** A clock has left the assumed bound, the clients count different lengths, or a lease was ended early: from then on nothing is promised. */
   readonly excused: boolean;
   /** The latest fault. A timer that it causes was triggered, and has not waited its time. */
   readonly fault: EventId;
@@ -55,6 +57,8 @@ export const oneBeliever: Claim<Belief> = {
       return [{ ...belief, drifts, excused }, first ? NOTHING_PROMISED : undefined];
     }
     if (event.kind !== 'step') return [belief, undefined];
+    if (event.name === 'grant' && !belief.excused && countDifferently(world))
+      return [{ ...belief, excused: true }, undecided(DIFFERENT_LENGTHS)];
     if (event.name === 'grant') return [{ ...belief, granted: grantOf(event) }, undefined];
     const { granted } = belief;
     if (belief.excused || event.detail.valid !== true || granted === null) return [belief, undefined];
@@ -65,8 +69,14 @@ export const oneBeliever: Claim<Belief> = {
 };
 
 export const TOO_MUCH_DRIFT = 'The clock of a holder drifts more than assumed: from here on nothing is promised.';
+export const DIFFERENT_LENGTHS =
+  'The clients judge expiry, each by another time to live: from here on nothing is promised.';
 const NOTHING_PROMISED = undecided(TOO_MUCH_DRIFT);
 const ENDED_EARLY = undecided('The store’s timer was made to run out early: from here on nothing is promised.');
+
+function countDifferently(world: LiveWorld): boolean {
+  return world.option('expiry') === 'clients' && lowestOf(world, 'ttl') < highestOf(world, 'ttl');
+}
 
 function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {
   const rate = (process: ProcessId) => 1_000_000 + (drifts[process] ?? 0);

@@ -20,23 +20,33 @@ import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, losesUpdate, payloadAt, stepsIn, type WriteStep } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion, resourceMachine } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';
-import { TOO_MUCH_DRIFT } from '../claims/claims.ts';
+import { DIFFERENT_LENGTHS, TOO_MUCH_DRIFT } from '../claims/claims.ts';
 import { isForged } from './owner.ts';
 
-const DRIFT: Risk = {
-  text: 'The clocks drift more than assumed, so a holder can trust an expired lease.',
-  damage: 'lost-lease-trusted',
-};
+const DAMAGE = 'lost-lease-trusted';
 
-/** Only `lease` has the claim that drift suspends: fencing tokens need no clocks. */
+/** The risk of each premise that can fail, by the claim's message about it. */
+const RISKS: ReadonlyMap<string, Risk> = new Map([
+  [
+    TOO_MUCH_DRIFT,
+    { text: 'The clocks drift more than assumed, so a holder can trust an expired lease.', damage: DAMAGE },
+  ],
+  [
+    DIFFERENT_LENGTHS,
+    { text: 'The clients disagree on the length of a lease, so one can take it too early.', damage: DAMAGE },
+  ],
+]);
+
+/** Only `lease` has the claim with these premises: fencing tokens need no clocks. */
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const told = ofData(world, run);
   if (told.result !== 'fine') return told;
-  if (!run.verdicts.some(({ message }) => message === TOO_MUCH_DRIFT)) return { ...told, risk: riskOfWipe(run) };
-  const [grant, check] = run.matches.find(({ situation }) => situation === DRIFT.damage)?.events ?? [];
-  if (grant === undefined || check === undefined) return { ...told, risk: DRIFT };
+  const [risk] = run.verdicts.flatMap(({ message }) => RISKS.get(message) ?? []);
+  if (risk === undefined) return { ...told, risk: riskOfWipe(run) };
+  const [grant, check] = run.matches.find(({ situation }) => situation === DAMAGE)?.events ?? [];
+  if (grant === undefined || check === undefined) return { ...told, risk };
   const plain = say`<fault>${run.trace.lanes[run.trace.lane(check)]} trusted its lease when another client had it</fault>, but no update is lost.`;
-  return { ...told, result: 'allowed', text: say`${plain} ${DRIFT.text}`, plain, risk: DRIFT };
+  return { ...told, result: 'allowed', text: say`${plain} ${risk.text}`, plain, risk };
 }
 
 function riskOfWipe(run: RunSoFar): Risk | undefined {
