@@ -86,6 +86,7 @@ test('axe finds nothing in the gallery, on a broken link, in the import of a log
   await expectClean(page, '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Fill in an example' }).click();
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await page.getByRole('button', { name: 'Show as log' }).click();
   await page.getByRole('option', { name: /answers the shop/ }).click();
   await expect(page.getByRole('heading', { name: 'answers the shop' })).toBeVisible();
   await expectClean(page);

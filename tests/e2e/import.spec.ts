@@ -18,6 +18,9 @@ const LOG = [
   'shop {"shop":3,"store":3}',
 ].join('\n');
 
+/** With several executions it opens in the log view, however small it is. */
+const TWICE = `=== first ===\n${LOG}\n=== second ===\n${LOG}`;
+
 const TWO = ['=== morning ===', 'a', 'A {"A":1}', '=== evening ===', 'b', 'A {"A":1}', 'c', 'B {"A":1,"B":1}'].join(
   '\n',
 );
@@ -25,7 +28,7 @@ const TWO = ['=== morning ===', 'a', 'A {"A":1}', '=== evening ===', 'b', 'A {"A
 test('a pasted log shows its lanes, light cones and comparisons, and the run in hand waits', async ({ page }) => {
   await open(page, CLUSTER, 2000);
   const events = await eventCount(page);
-  await paste(page, LOG);
+  await paste(page, TWICE);
   await expect(page.getByTestId('log-facts')).toHaveText('2 hosts · 6 events · 2 messages');
   const lanes = page.getByRole('region', { name: 'Timeline' }).getByRole('button', { name: /^(shop|store)$/ });
   await expect(lanes).toHaveCount(2);
@@ -54,6 +57,26 @@ test('a pasted log shows its lanes, light cones and comparisons, and the run in 
   await expect(page.getByTestId('log-facts')).toBeVisible();
 });
 
+test('a small log opens as a diagram, leads to its log view and back, and stays after a reload', async ({ page }) => {
+  const expectDiagram = async () => {
+    for (const text of ['asks for the price', 'hears the price', '[3 3]'])
+      await expect(page.locator('svg').getByText(text, { exact: true }).first()).toBeVisible();
+  };
+  await open(page, CLUSTER, 2000);
+  await paste(page, LOG);
+  await expectDiagram();
+  await page.getByRole('button', { name: 'Show as log' }).click();
+  await expect(page.getByTestId('log-facts')).toHaveText('2 hosts · 6 events · 2 messages');
+  await page.getByRole('button', { name: 'Show as diagram' }).click();
+  await expect(page.getByRole('button', { name: 'Show as log' })).toBeVisible();
+  await page.reload();
+  await expectDiagram();
+  await expect(page.getByRole('button', { name: 'Show as log' })).toHaveCount(0);
+
+  await paste(page, 'A sends m [1,0,0]\nB receives and forwards m [1,1,0]\nC gets m [1,1,1]');
+  await expect(page.getByText('the event in line 2 both receives and sends')).toBeVisible();
+});
+
 test('the way back in the browser leads to the very run that was left, with its undo', async ({ page }) => {
   await open(page, CLUSTER, 2000);
   await page.locator('[data-key="S1"]').focus();
@@ -61,7 +84,7 @@ test('the way back in the browser leads to the very run that was left, with its 
   await page.getByRole('dialog').getByRole('button', { name: 'Pause', exact: true }).click();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-fault="0"]')).toBeVisible();
-  await paste(page, LOG);
+  await paste(page, TWICE);
   await expect(page.getByTestId('log-facts')).toBeVisible();
   await page.keyboard.press('c'); // no key of the log page reaches the run
   await page.goBack();

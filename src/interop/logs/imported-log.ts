@@ -30,6 +30,8 @@ export interface ImportedLog {
   readonly executions: readonly ImportedExecution[];
   /** Lines that are neither part of an event nor a delimiter nor empty. */
   readonly unread: Irregular;
+  /** Lines with a list that are not an event of their own, such as those that repeat a clock. */
+  readonly eventless?: Irregular;
 }
 
 /** How often something is not as it should be, and the line where it first is. */
@@ -76,6 +78,8 @@ export interface ImportedExecution {
   readonly repeatedCounts: Irregular;
   /** Sends and receipts that do not raise their own counter. Only lists are read with their words. */
   readonly uncounted?: Irregular;
+  /** Where the clocks are lists: the host of each place in them, or undefined for a place without events. */
+  readonly places?: readonly (string | undefined)[];
 }
 
 /** The words of one event. */

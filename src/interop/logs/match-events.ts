@@ -26,6 +26,7 @@ export interface MatchedExecution {
   readonly label: string;
   readonly events: readonly MatchedEvent[];
   readonly uncounted?: Irregular;
+  readonly places?: readonly (string | undefined)[];
 }
 
 export interface MatchedLog {
@@ -33,6 +34,7 @@ export interface MatchedLog {
   readonly text: string;
   readonly executions: readonly MatchedExecution[];
   readonly unread: Irregular;
+  readonly eventless?: Irregular;
 }
 
 interface Segment {

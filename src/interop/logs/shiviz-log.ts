@@ -75,7 +75,7 @@ function* readExecution(execution: MatchedExecution): Generator<number, Result<I
 
 /** The columns in the order of the trace: by depth, and within one depth as in the text. */
 function columnsOf(
-  { label, events, uncounted }: MatchedExecution,
+  { label, events, uncounted, places }: MatchedExecution,
   clocks: Clocks,
   causality: Causality,
 ): ImportedExecution {
@@ -122,6 +122,7 @@ function columnsOf(
     missingCounts: clocks.missingCounts,
     repeatedCounts: clocks.repeatedCounts,
     ...(uncounted && { uncounted }),
+    ...(places && { places }),
     completed: completed.count,
     firstCompleted: completed.first,
   };

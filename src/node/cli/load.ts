@@ -9,6 +9,7 @@ import { InputError } from '../api/input-error.ts';
 import { type Opened, openLink, openText } from '../api/open-scenario.ts';
 import { atMost } from './arguments.ts';
 import type { Arguments } from './command.ts';
+import { openLog } from './log-file.ts';
 import { nameOf, readScenarioFile } from './read-file.ts';
 import { openSequence } from './sequence-file.ts';
 import { warn } from './stderr.ts';
@@ -17,7 +18,7 @@ import { fileError } from './wrong-file.ts';
 export const SCENARIO_HELP = [
   'SCENARIO is a file (text, JSON, a link or a saved picture), - for standard input, a link in quotes,',
   "a gallery path such as '#/raft/start-up', or a famous failure: '#/failure/ID'.",
-  'A sequence diagram in Mermaid or PlantUML is read as a run of vector clocks.',
+  'A sequence diagram in Mermaid or PlantUML, or a small log with vector clocks, is read as a run of vector clocks.',
 ];
 
 export async function loadScenario(positionals: readonly string[], values: Arguments['values'] = {}): Promise<Opened> {
@@ -35,6 +36,7 @@ export async function loadScenario(positionals: readonly string[], values: Argum
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     if (kindOf(text) !== 'scenario' && hasSequence(text)) return openSequence(nameOf(argument), text, values);
+    if (kindOf(text) === 'log') return openLog(nameOf(argument), text);
     throw await fileError(argument, ['scenario', 'link'], error.message);
   }
 }

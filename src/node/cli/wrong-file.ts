@@ -15,7 +15,7 @@ const USES: Readonly<Record<Exclude<FileKind, 'empty' | 'unknown' | 'foreign' | 
   trace: 'the trace of a run: check-history takes it, and the page opens its run',
   history: 'a history of operations: check-history takes it',
   results: 'Jepsen’s results of a run: check-history takes the run’s folder or its history.edn',
-  log: 'a log with vector clocks: drop it on the page to see its timeline',
+  log: 'a log with vector clocks: draw takes it, and so does the page',
   'plain-log': 'a log without vector clocks: draw takes it, and so does the page',
   sequence: 'a sequence diagram: draw and link take it, and so does the page',
 };

@@ -32,6 +32,26 @@ describe('draw, of a log', { timeout: 120_000 }, () => {
     expect(lightcone(['draw', '-', '--execution=two'], log).stdout).toMatch(/1 message.*>asks<.*>hears</s);
   });
 
+  const SMALL = 'Ann sends order [1, 0]\nBob receives order [1, 1]\nBob packs [1, 2]';
+
+  it('draws a small log with clocks as a diagram, and so does its link', () => {
+    const link = lightcone(['link', '-'], SMALL).stdout.trim();
+    for (const { stdout } of [lightcone(['draw', '-'], SMALL), lightcone(['draw', link])])
+      for (const text of ['sends order', 'receives order', '[1 2]']) expect(stdout).toContain(`>${text}<`);
+  });
+
+  it.each(['--view=timeline', '--from=1'])('draws the timeline of a small log with %s', (option) => {
+    expect(lightcone(['draw', '-', option], SMALL).stdout).toContain('1 message');
+  });
+
+  it('says why a log is not a diagram', () => {
+    const log = 'A sends m [1,0,0]\nB receives and forwards m [1,1,0]\nC gets m [1,1,1]';
+    const stderr = expect.stringContaining('line 2 both receives and sends');
+    expect(lightcone(['draw', '-'], log)).toMatchObject({ status: 0, stderr });
+    expect(lightcone(['draw', '-', '--view=diagram'], log)).toMatchObject({ status: 2, stderr });
+    expect(lightcone(['link', '-'], log)).toMatchObject({ status: 2, stderr });
+  });
+
   it.each([
     ['--hint=term=9', ELECTION_LOG, 'the log has no word "9"'],
     ['--at=3', ELECTION_LOG, 'does not apply to a log'],

@@ -16,6 +16,7 @@ import { openDialog } from '../../document/session/ui.ts';
 import { Header } from '../layout/header.tsx';
 import { LogEvents, LogTimeline } from './clocked-log.tsx';
 import { logStore, plainStore, showWholeLog, useLog, usePlainLog, zoomLog } from './current-log.ts';
+import { DiagramOffer } from './diagram-offer.tsx';
 import { onLogKey } from './log-keys.ts';
 import styles from './log-page.module.css';
 import { PlainLanes, PlainLines } from './plain-log.tsx';
@@ -108,6 +109,7 @@ function Facts() {
         <span data-testid="log-facts">{facts?.join(' · ')}</span>
         {shown && ` · ${plainLogCaveats(shown)}`}
       </p>
+      <DiagramOffer />
       <div className={styles.tools}>
         {shown?.execution.roles.some(({ isHearsay }) => !isHearsay) && (
           <Button onClick={() => plainStore.step('roles', 1)}>{nextRole}</Button>

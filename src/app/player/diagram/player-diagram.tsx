@@ -25,6 +25,7 @@ import { SpanSlider } from './span-slider.tsx';
 import { useDiagram } from './use-diagram.ts';
 
 const BranchChoices = extra(async () => (await import('./branch-choices.tsx')).BranchChoices);
+const BackToLog = extra(async () => (await import('./back-to-log.tsx')).BackToLog);
 
 export function PlayerDiagram() {
   const { sheet, choices, run } = useDiagram();
@@ -34,6 +35,7 @@ export function PlayerDiagram() {
       {!sheet && <SpanSlider />}
       <div className={styles.below} data-sheet={sheet && ''}>
         {sheet && choices.hasRows && run.scenario.notes !== '' && <BranchChoices />}
+        {sheet && run.scenario.notes !== '' && <BackToLog />}
         <Verdict />
       </div>
     </div>

@@ -20,6 +20,8 @@ const MAX_COLUMNS = 1_000;
 const MAX_PLACES = 64;
 const LIST = /[[(<{⟨] ?(\d{1,9}(?:(?: ?[,;] ?| {1,3})\d{1,9}){1,63})[, ]{0,2}[\])>}⟩]/g;
 const CLOCK = /clock|vector|stamp|\b(?:vc|vt|vv|ts)(?![a-z])|clk|reloj|时钟/i;
+/** As in `with vector clock: [1, 0]`. */
+const CLOCK_LABEL = /(?<=^|[\s,;|])(?:with )?(?:vector[ _]?)?(?:clock|vector|timestamp|vc|vt|ts) ?[:=]? ?$/i;
 /** Lists of other things, which may also grow by one. */
 const OTHER_LIST = /(?:index|log|entries|votes?|peers|queue|pos|position|score|data|values?|payload)\W{0,4}$/i;
 const NOUN = 'process|proceso|proc|node|server|client|peer|replica|thread|rank|worker|site|machine|host|pid|进程';
@@ -77,6 +79,18 @@ function withPairsAsLists(text: string): string {
 /** "P1", "Process 1" and "1" are one process. */
 export function keyOf(name: string): string {
   return /\d+$|(?<![a-z])[a-z]$/i.exec(name)?.[0].toLowerCase() ?? name.toLowerCase();
+}
+
+/** The words of an event without the process that begins them, and without its clock if that is their only list. */
+export function ownWords(words: string, host: string, clock: readonly number[]): string {
+  const [list, ...others] = words.matchAll(LIST);
+  const isClock = list !== undefined && others.length === 0 && String(list[1]?.split(/\D+/)) === String(clock);
+  const parts = isClock
+    ? [words.slice(0, list.index).replace(CLOCK_LABEL, ''), words.slice(list.index + list[0].length)]
+    : [words];
+  const rest = `${parts.map((part) => part.trim()).join(' ')} `;
+  const name = [`${host} `, `${host}: `, `[${host}] `].find((one) => rest.startsWith(one)) ?? '';
+  return rest.slice(name.length).replace(/^[\s,;:|]+|[\s,;:|]+$/g, '');
 }
 
 function linesIn(text: string): readonly ListLine[] {

@@ -7,7 +7,7 @@ import { clockLineOf } from '../log-lines.ts';
 import type { MatchedEvent, MatchedLog } from '../match-events.ts';
 import { irregular, refusal } from '../reading.ts';
 import { type ListEvent, listEvents, stepOf } from './list-events.ts';
-import { keyOf, listLines } from './list-lines.ts';
+import { keyOf, type ListLine, listLines } from './list-lines.ts';
 import { brokenRule } from './list-rules.ts';
 
 /** So many characters decide. */
@@ -51,14 +51,21 @@ export function* matchLists(written: string): Generator<number, Result<MatchedLo
         to: text.length,
       };
     });
-    return { label: '', events, uncounted: irregular(run.flatMap(({ uncounted }) => uncounted ?? [])) };
+    const places = (run[0]?.clock ?? []).map((_, at) => run.find(({ place }) => place === at)?.host);
+    return { label: '', events, places, uncounted: irregular(run.flatMap(({ uncounted }) => uncounted ?? [])) };
   });
-  const read = new Set(lines.flatMap(({ line, lineAbove }) => [line, lineAbove]));
+  const read = linesOf(lines);
   const isJson = /^\s*\[\s*\{|^\s*\{\s*\n/.test(written);
   const unread = written
     .split('\n')
     .flatMap((one, at) => (isJson || one.trim() === '' || read.has(at + 1) ? [] : at + 1));
-  return ok({ text, executions, unread: irregular(unread) });
+  const used = linesOf(runs.flat());
+  const eventless = [...read].filter((line) => !used.has(line));
+  return ok({ text, executions, unread: irregular(unread), eventless: irregular(eventless) });
+}
+
+function linesOf(found: readonly Pick<ListLine, 'line' | 'lineAbove'>[]): ReadonlySet<number> {
+  return new Set(found.flatMap(({ line, lineAbove = line }) => [line, lineAbove]));
 }
 
 /** After events that are not in the log, any of those may have been the receipt. */

@@ -2,18 +2,16 @@
 import * as strings from '#strings/sequence.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { fail, ok } from '../../../core/base/result.ts';
-import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import {
-  MAX_MARK_LENGTHS,
   MAX_MARKS,
   MAX_NOTES_LENGTH,
-  MAX_PROCESS_NAME_LENGTH,
   MAX_PROCESSES,
   MAX_TITLE_LENGTH,
   MAX_WORDS_LENGTH,
 } from '../../../core/scenario/limits.ts';
 import type { Sequence } from '../sequence.ts';
 import { labelText, printable, sheetLines, shortened } from './sheet-lines.ts';
+import { lanesOf, sheetText } from './sheet-text.ts';
 import type { Step } from './step.ts';
 import { allStatements, type Choice, type Picks, type Unfolded, unfold } from './unfold.ts';
 
@@ -65,40 +63,9 @@ export function toSheet(sequence: Sequence, name: string, picks: Picks = {}): Re
     [...(marks.length < all.length ? [strings.tooManyPauses] : []), ...notesOn(sequence, unfolded)].join(' '),
     MAX_NOTES_LENGTH,
   );
-  const scenario = {
-    version: VERSION,
-    protocol: 'vector',
-    title,
-    notes,
-    processes,
-    names: Object.fromEntries(lanes.map((lane) => [lane.id, lane.name])),
-    duration: durationMs,
-    options: { chatter: false },
-    faults,
-    marks: [
-      { kind: 'diagram', at: 'start', text: sequence.hasOwnTitle ? 'down rows title' : 'down rows' },
-      ...lanes.flatMap(({ id, name, label }) =>
-        label === name ? [] : { kind: 'label', at: 'start', on: id, text: label },
-      ),
-      ...marks,
-    ],
-  };
-  return ok({ text: JSON.stringify(scenario), title, notes, choices: unfolded.choices });
-}
-
-/** Short names are their own ids, if they all can be. */
-function lanesOf(participants: readonly string[]) {
-  const areIds =
-    new Set(participants).size === participants.length &&
-    participants.every((name) => /^[A-Z][A-Za-z0-9]{0,11}$/.test(name));
-  return participants.map((words, index) => {
-    const id = areIds ? words : `P${index + 1}`;
-    return {
-      id,
-      name: shortened(printable(words), MAX_PROCESS_NAME_LENGTH) || id,
-      label: labelText(words, MAX_MARK_LENGTHS.label) || id,
-    };
-  });
+  const view = sequence.hasOwnTitle ? 'down rows title' : 'down rows';
+  const text = sheetText({ title, notes, lanes, view, faults, marks, durationMs });
+  return ok({ text, title, notes, choices: unfolded.choices });
 }
 
 /** What the sheet lacks comes first. */

@@ -66,14 +66,14 @@ export const command: Command = {
     const theme = readChoice(values.theme ?? 'light', 'theme', ['light', 'dark']);
     const format = chosenFormat(values);
     const logs = await logFiles(args);
-    if (logs !== undefined) {
-      if (format === 'tex') throw new InputError('a log cannot be written as TikZ: use .pdf for LaTeX');
-      const file = await pictureBytes(await drawLog(logs, args, theme), format, undefined, paintPng);
+    const named = logs ? await drawLog(logs, args, theme) : await loadScenario(positionals, values);
+    if (!('protocol' in named)) {
+      if (format === 'tex') throw new InputError('the timeline of a log cannot be written as TikZ: use .pdf for LaTeX');
+      const file = await pictureBytes(named, format, undefined, paintPng);
       writeOut(file.bytes, values.out, 'out');
       warnOfTexts([file], format);
       return EXIT.ok;
     }
-    const named = await loadScenario(positionals, values);
     const { protocol } = named;
     const figure = chosenFigure(protocol, values.view, named.view?.view ?? galleryRunOf(named)?.view);
     checkOptions(values, figure, format);

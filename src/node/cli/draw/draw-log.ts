@@ -11,9 +11,12 @@ import { sourceOf } from '../../../media/log/lanes-of.ts';
 import { logFacts, plainLogCaveats, plainLogFacts } from '../../../media/log/log-facts.ts';
 import { clockedLogPicture, type LogPictureOptions, plainLogPicture } from '../../../media/log/log-picture.ts';
 import type { PictureFile } from '../../../media/picture-file.ts';
-import { InputError, OptionError } from '../../api/input-error.ts';
+import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
+import { InputError, OptionError, orThrow } from '../../api/input-error.ts';
+import type { Opened } from '../../api/open-scenario.ts';
 import { readChoice, readCount } from '../../api/options.ts';
 import type { Arguments } from '../command.ts';
+import { openExecution } from '../log-file.ts';
 import { nameOf } from '../read-file.ts';
 import { printError } from '../stderr.ts';
 import { hintedLog } from './hinted-log.ts';
@@ -24,20 +27,41 @@ type Look = Omit<LogPictureOptions, 'window'>;
 
 const ACCEPTED = [...Object.keys(LOG_OPTIONS), 'from', 'to', 'theme', 'format', 'out'];
 
-export async function drawLog(files: readonly LogFile[], args: Arguments, theme: Look['theme']): Promise<PictureFile> {
+/** A small log with clocks gives a run, which is drawn like any other. */
+export async function drawLog(
+  files: readonly LogFile[],
+  args: Arguments,
+  theme: Look['theme'],
+): Promise<PictureFile | Opened> {
   const { positionals, values } = args;
+  const log = await hintedLog(files, args);
+  const look = { theme, title: abridged(positionals.map((path) => basename(nameOf(path))).join(', ')) };
+  const plainOption = Object.keys(PLAIN_LOG_OPTIONS).find((name) => values[name] !== undefined);
+  if (!('hints' in log) && plainOption !== undefined)
+    throw new OptionError(plainOption, `${plainOption} needs --ignore-clocks: this log has vector clocks`);
+  const diagram = 'hints' in log ? undefined : await diagramOf(log, values, look.title);
+  if (diagram !== undefined) return diagram;
   const misplaced = Object.keys(values).find(
     (name) => !ACCEPTED.includes(name) && !(name === 'view' && values.view === 'timeline'),
   );
-  if (misplaced !== undefined) throw new OptionError(misplaced, `${misplaced} does not apply to a log`);
-  const log = await hintedLog(files, args);
-  const look = { theme, title: abridged(positionals.map((path) => basename(nameOf(path))).join(', ')) };
+  if (misplaced !== undefined) throw new OptionError(misplaced, `${misplaced} does not apply to a log’s timeline`);
   const picture = 'hints' in log ? drawPlain(log, values, look) : drawClocked(log, values, look);
   if (picture.wordless > 0)
     printError(
       `warning: no room for the words of ${count(picture.wordless, 'hints' in log ? 'line' : 'event')}: draw fewer with --from and --to`,
     );
   return picture;
+}
+
+/** undefined: the timeline is drawn. Without `--view`, `--from` and `--to` are steps of its axis. */
+async function diagramOf(log: ImportedLog, values: Values, title: string): Promise<Opened | undefined> {
+  const isAsked = values.view === DIAGRAM_FIGURE;
+  if (!isAsked && (log.executions.length > 1 || (values.view ?? values.from ?? values.to) !== undefined))
+    return undefined;
+  const opened = await openExecution(log, chosenExecution(log.executions, values.execution), title);
+  if (opened.ok || isAsked) return orThrow(opened);
+  printError(`note: ${opened.error}`);
+  return undefined;
 }
 
 function drawPlain(log: PlainLog, values: Values, look: Look) {
@@ -57,9 +81,6 @@ function drawPlain(log: PlainLog, values: Values, look: Look) {
 }
 
 function drawClocked(log: ImportedLog, values: Values, look: Look) {
-  const misplaced = Object.keys(PLAIN_LOG_OPTIONS).find((name) => values[name] !== undefined);
-  if (misplaced !== undefined)
-    throw new OptionError(misplaced, `${misplaced} needs --ignore-clocks: this log has vector clocks`);
   const execution = chosenExecution(log.executions, values.execution);
   const last = durationOf(execution) / CAUSAL_STEP - 1;
   const { from, to } = chosenSpan(values, last);

@@ -22,5 +22,6 @@ export const LOG_OPTIONS: Command['options'] = {
 
 export const LOG_HELP = [
   'LOG is a log with or without vector clocks: files, a folder, or -. For a log, --from and --to',
-  'are line numbers, or with vector clocks the steps of the axis.',
+  'are line numbers, or with vector clocks the steps of the axis. A small log with vector clocks is drawn',
+  'as a diagram, unless --from, --to or --view timeline asks for its timeline.',
 ];

@@ -1,0 +1,16 @@
+/** Opens the diagram of the imported log, and remembers its run, which offers the way back to the log view. */
+import { create } from 'zustand';
+import type { LogDiagram } from '../../../media/log/log-diagram.ts';
+import { problemText } from '../../../store/in-english.ts';
+import type { Lineage } from '../../../store/lineage.ts';
+import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
+import { session } from '../session/session.ts';
+import { openText } from './open-text.ts';
+
+export const useDrawnLog = create<{ readonly lineage: Lineage | undefined }>(() => ({ lineage: undefined }));
+
+export async function openLogDiagram({ text }: LogDiagram): Promise<void> {
+  const [problem] = await openText(text, { view: DIAGRAM_FIGURE });
+  if (problem === undefined) useDrawnLog.setState({ lineage: session.getState().lineage });
+  else session.tell(problemText(problem));
+}
