@@ -5,6 +5,7 @@ import type { Pieces } from '../core/base/pieces.ts';
 import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
 import type { EventId } from '../core/model/trace/trace-event.ts';
 import { advance, furthestOf, passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import { cutsOneLink } from '../core/sim/network/links.ts';
 import { sourceOf } from '../core/sim/staging/written.ts';
 import { contentOf } from '../draw/scene/input/content.ts';
 import { type FocusArrow, focusArrows, wordsOfArrow } from '../draw/scene/input/focus-arrows.ts';
@@ -109,7 +110,8 @@ function* scan(
     needs = mergeNeeds(needs, sample(sampledAt));
     yield;
   }
-  for (const fault of scenario.faults) if (fault.kind === 'cut') addPair(pairs, fault.from, fault.to, 0);
+  for (const fault of scenario.faults)
+    if (fault.kind === 'cut' && cutsOneLink(fault)) addPair(pairs, fault.from, fault.to, 0);
   needs = mergeNeeds(needs, sample(Math.max(0, end < trace.length ? trace.at(end) : simulation.reached)));
   needs = withActive(needs, [...changed]);
   const focuses: (readonly FocusArrow[])[] = [];

@@ -129,19 +129,23 @@ interface Instant {
 /** `'*'` stands for every process. */
 export type ProcessOrAll = ProcessId | '*';
 
+export interface LinkEnds {
+  readonly from: ProcessOrAll;
+  readonly to: ProcessOrAll;
+  readonly bothWays: boolean;
+}
+
 export type Fault =
-  | ({ readonly kind: 'cut'; readonly from: ProcessId; readonly to: ProcessId; readonly bothWays: boolean } & Lasting)
+  | ({ readonly kind: 'cut' } & LinkEnds & Lasting)
   | ({ readonly kind: 'partition'; readonly groups: readonly (readonly ProcessId[])[] } & Lasting)
   | ({ readonly kind: 'isolate'; readonly process: ProcessId } & Lasting)
   | ({
       readonly kind: 'degrade';
-      readonly from: ProcessOrAll;
-      readonly to: ProcessOrAll;
-      readonly bothWays: boolean;
       readonly loss?: number;
       readonly duplicate?: number;
       readonly delay?: Range;
-    } & Lasting)
+    } & LinkEnds &
+      Lasting)
   /** These three have an end only if they are written with a kind of message. */
   | ({ readonly kind: 'duplicate'; readonly message: Address } & Lasting)
   /** `copy` selects one copy of a duplicated message, from 1. The default is every copy. */

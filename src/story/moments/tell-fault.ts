@@ -6,7 +6,7 @@ import * as strings from '#strings/world.ts';
 import { unreachable } from '../../core/base/assert.ts';
 import { abridged, joined, lengthText } from '../../core/base/words.ts';
 import { linesOfLabel } from '../../core/model/mark.ts';
-import type { Fault, ProcessId } from '../../core/model/scenario.ts';
+import type { Fault, LinkEnds, ProcessId } from '../../core/model/scenario.ts';
 import { findSend } from '../../core/model/trace/find-send.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { isCut, tellObstacles, tellSides } from '../../core/sim/define/obstacles.ts';
@@ -101,10 +101,7 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
     case 'isolate':
       return shared(titles.isCutOff(fault.process), strings.isolated, fault.process);
     case 'cut':
-      return {
-        title: titles.linkCut,
-        text: (fault.bothWays ? strings.cutBothWays : strings.cutOneWay)(fault.from, fault.to),
-      };
+      return { title: titles.linkCut, text: tellCut(fault) };
     case 'degrade':
       return { title: titles.linkChanges, text: tellDegrade(fault) };
     case 'skew':
@@ -195,11 +192,7 @@ function ofEnd(run: Simulation, occurrence: FaultOccurrence): FaultWords {
     case 'isolate':
       return ofHealing(run, occurrence, joined([strings.isolationEnds(fault.process), stateOf(fault.process)]));
     case 'cut':
-      return ofHealing(
-        run,
-        occurrence,
-        (fault.bothWays ? strings.worksBothWays : strings.worksOneWay)(fault.from, fault.to),
-      );
+      return ofHealing(run, occurrence, tellCutEnd(fault));
     case 'hold':
       return { title, text: strings.holdEnds };
     case 'corrupt':
@@ -276,6 +269,20 @@ function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: W
 
 function shared(title: Words, tell: NonNullable<FaultWords['shared']>, process: ProcessId): FaultWords {
   return { title, text: tell([process], 1), shared: tell };
+}
+
+function tellCut({ from, to, bothWays }: LinkEnds): Words {
+  if (from !== '*' && to !== '*') return (bothWays ? strings.cutBothWays : strings.cutOneWay)(from, to);
+  if (from === to) return strings.allCut;
+  if (bothWays) return strings.isolated([from === '*' ? to : from], 1);
+  return from === '*' ? strings.allCutTo(to) : strings.allCutFrom(from);
+}
+
+function tellCutEnd({ from, to, bothWays }: LinkEnds): Words {
+  if (from !== '*' && to !== '*') return (bothWays ? strings.worksBothWays : strings.worksOneWay)(from, to);
+  if (from === to) return strings.partitionEnds;
+  if (bothWays) return strings.isolationEnds(from === '*' ? to : from);
+  return from === '*' ? strings.allWorkTo(to) : strings.allWorkFrom(from);
 }
 
 function tellDegrade({ from, to, bothWays, loss, duplicate, delay }: Extract<Fault, { kind: 'degrade' }>): Words {

@@ -11,6 +11,7 @@ import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { coversLink } from '../../core/sim/network/links.ts';
 import { hitsMany } from '../../core/sim/staging/written.ts';
 import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-occurrences.ts';
@@ -300,9 +301,7 @@ function isOnWay({ now, way }: Search, send: EventId): boolean {
 
 function isOnLink(trace: Trace, fault: Fault, message: EventId): boolean {
   const { from, to } = endsOf(trace, message);
-  if (fault.kind !== 'degrade') return 'process' in fault && fault.process === to;
-  const joins = (a: string, b: string) => [a, '*'].includes(fault.from) && [b, '*'].includes(fault.to);
-  return joins(from, to) || (fault.bothWays && joins(to, from));
+  return fault.kind === 'degrade' ? coversLink(fault, from, to) : 'process' in fault && fault.process === to;
 }
 
 function usualArrival({ now, other }: Alignment, send: EventId): EventId | undefined {

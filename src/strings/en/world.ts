@@ -32,6 +32,9 @@ export const isolated = (names: readonly string[], count: number) =>
   say`${list(names)} ${count === 1 ? 'is' : 'are each'} cut off from everybody.`;
 export const cutBothWays = (from: string, to: string) => say`The link between ${from} and ${to} is cut.`;
 export const cutOneWay = (from: string, to: string) => say`The link from ${from} to ${to} is cut.`;
+export const allCut = 'All links are cut.';
+export const allCutTo = (process: string) => say`All links to ${process} are cut, so it hears nobody.`;
+export const allCutFrom = (process: string) => say`All links from ${process} are cut, so nobody hears it.`;
 export const degraded = (from: string, to: string, bothWays: boolean, changes: readonly Words[]) =>
   say`Messages ${bothWays ? 'between' : 'from'} ${from} ${bothWays ? 'and' : 'to'} ${to} now have ${list(changes)}.`;
 export const allDegraded = (changes: readonly Words[]) => say`All links now have ${list(changes)}.`;
@@ -57,6 +60,8 @@ export const partlyHeals = 'Some links work again, but not all.';
 export const partitionEnds = 'The network is connected again.';
 export const isolationEnds = (process: string) => say`${process} is connected again.`;
 export const worksBothWays = (from: string, to: string) => say`The link between ${from} and ${to} works again.`;
+export const allWorkTo = (process: string) => say`The links to ${process} work again.`;
+export const allWorkFrom = (process: string) => say`The links from ${process} work again.`;
 export const worksOneWay = (from: string, to: string) => say`The link from ${from} to ${to} works again.`;
 export const degradationEnds = 'The change to the link ends.';
 export const isHonest = (process: string) => say`${process} is honest again.`;

@@ -6,6 +6,7 @@ import { healAll } from '#strings/tool-bar.ts';
 import { lengthText } from '../../../core/base/words.ts';
 import type { Fault, ProcessId } from '../../../core/model/scenario.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
+import { coversLink } from '../../../core/sim/network/links.ts';
 import { machineFor, promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import { delaysOf } from '../../../core/sim/statechart/chart-nodes.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
@@ -103,7 +104,7 @@ export function timerOffers(point: EditPoint, state: ProcessState): readonly Off
     });
 }
 
-/** Cuts the link, or heals it if it is cut. */
+/** Cuts the link, or ends the cuts that cover it. */
 export function cutOffer(
   point: EditPoint,
   from: ProcessId,
@@ -112,9 +113,7 @@ export function cutOffer(
   bothWays = true,
 ): Offer {
   const isOnLink = (fault: Fault) =>
-    fault.kind === 'cut' &&
-    [from, to].every((id) => [fault.from, fault.to].includes(id)) &&
-    (bothWays || fault.bothWays || fault.from === from);
+    fault.kind === 'cut' && (coversLink(fault, from, to) || (bothWays && coversLink(fault, to, from)));
   const [heal] = endOffers(point, strings.heal, isOnLink);
   return heal ?? faultOffer(point, title, { kind: 'cut', from, to, bothWays, at: point.at });
 }

@@ -70,10 +70,10 @@ const whenFields = {
 const messages = v.lazy((input) =>
   typeof input === 'string' && !isAddress(input) ? text(1, MAX_RULE_LENGTH) : address,
 );
-const link = { from: id, to: id, bothWays: v.exactOptional(v.boolean(), true) };
 const end = v.union([id, v.literal('*')], ({ input }) =>
   typeof input === 'string' ? `${quote(input)} is neither an id nor "*"` : 'is neither an id nor "*"',
 );
+const link = { from: end, to: end, bothWays: v.exactOptional(v.boolean(), true) };
 
 const fault = v.variant(
   'kind',
@@ -83,8 +83,6 @@ const fault = v.variant(
     lasting('isolate', { process: id }),
     lasting('degrade', {
       ...link,
-      from: end,
-      to: end,
       loss: v.exactOptional(probability),
       duplicate: v.exactOptional(probability),
       delay: v.exactOptional(delays),

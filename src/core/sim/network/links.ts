@@ -1,6 +1,6 @@
 /** The state of every directed link. Immutable: a fault replaces it. */
 
-import type { Fault, Network, ProcessId, Range } from '../../model/scenario.ts';
+import type { Fault, LinkEnds, Network, ProcessId, Range } from '../../model/scenario.ts';
 import { applyFaultEvent, NEW_LINK } from '../engine/lifecycle.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 
@@ -38,11 +38,7 @@ export function newLinks(lanes: readonly ProcessId[], network: Network): Links {
 export function linksCutBy(fault: Fault, lanes: readonly ProcessId[]): number[] {
   switch (fault.kind) {
     case 'cut':
-      return pairs(
-        lanes,
-        (from, to) =>
-          (from === fault.from && to === fault.to) || (fault.bothWays && from === fault.to && to === fault.from),
-      );
+      return pairs(lanes, (from, to) => coversLink(fault, from, to));
     case 'isolate':
       return pairs(lanes, (from, to) => from === fault.process || to === fault.process);
     case 'partition': {
@@ -75,14 +71,18 @@ export function withCuts(links: Links, cut: readonly number[], type: 'cut' | 'he
 }
 
 export function linksDegradedBy(fault: Fault, lanes: readonly ProcessId[]): number[] {
-  if (fault.kind !== 'degrade') return [];
-  const matches = (id: ProcessId, end: ProcessId) => end === '*' || end === id;
-  return pairs(
-    lanes,
-    (from, to) =>
-      (matches(from, fault.from) && matches(to, fault.to)) ||
-      (fault.bothWays && matches(from, fault.to) && matches(to, fault.from)),
-  );
+  return fault.kind === 'degrade' ? pairs(lanes, (from, to) => coversLink(fault, from, to)) : [];
+}
+
+/** Whether a cut or a degradation acts on the directed link. */
+export function coversLink(ends: LinkEnds, from: ProcessId, to: ProcessId): boolean {
+  const goes = (a: ProcessId, b: ProcessId) => [a, '*'].includes(ends.from) && [b, '*'].includes(ends.to);
+  return goes(from, to) || (ends.bothWays && goes(to, from));
+}
+
+/** Whether the fault is a cut that names both its ends. */
+export function cutsOneLink(fault: Fault): boolean {
+  return fault.kind === 'cut' && fault.from !== '*' && fault.to !== '*';
 }
 
 /** Recomputes loss, duplication and delay from the active `degrade` faults. Later faults override earlier ones. */

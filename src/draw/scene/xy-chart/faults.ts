@@ -108,7 +108,7 @@ function describe(
   if (fault.kind !== 'cut' && fault.kind !== 'degrade') return undefined;
   const of = [fault.from, fault.to].filter((id) => id !== '*');
   const ends = of.length === 0 ? '' : `: ${of.join(fault.bothWays ? ' – ' : ' → ')}`;
-  if (fault.kind === 'cut') return { label: strings.cut + ends, of };
+  if (fault.kind === 'cut') return { label: of.length === 2 ? strings.cut + ends : describeFault(fault), of };
   // A link that is the same throughout is part of the setup.
   if (fault.at === 0 && fault.until === undefined) return undefined;
   const other = fault.duplicate ? figures.duplicates : strings.changed;

@@ -1,4 +1,5 @@
 import { durationsOnly, majorityNeed, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { cutsOneLink } from '../../../core/sim/network/links.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
@@ -18,6 +19,7 @@ export const tolerance: Tolerance = {
     ),
     // The ends of the link vote against each other, and no such vote is part of a majority.
     when({ on: 'cut', hits: 'some', unless: 'any flaw' })
+      .and(({ fault }) => cutsOneLink(fault))
       .and(({ later, from, to }) => {
         const isEnd = (id: ProcessId) => id === from || id === to;
         const counts = later('declare').some(({ detail }) => isEnd(detail.dead) && detail.voters.some(isEnd));

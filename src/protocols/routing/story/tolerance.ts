@@ -1,4 +1,5 @@
 import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { cutsOneLink } from '../../../core/sim/network/links.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
@@ -10,6 +11,7 @@ export const tolerance: Tolerance = {
       .and(({ later, process }) => later('route', process).some(({ detail }) => detail.next !== null))
       .tolerated('{process} forgets its table, and learns a route again from its neighbors’ updates.'),
     when({ on: 'cut', hits: 'some', followedBy: 'forget', notFollowedBy: ['route'] })
+      .and(({ fault }) => cutsOneLink(fault))
       .and(
         ({ hit, steps, from, to }) =>
           hit('Packet').length === 0 &&
