@@ -15,6 +15,14 @@ describe('what a fault cuts', () => {
     expect(cutBy({ kind: 'cut', from: 'S1', to: 'S2', bothWays: true, at: 0 })).toEqual(['S1-S2', 'S2-S1']);
   });
 
+  it('cut: * is every process and client', () => {
+    expect(cutBy({ kind: 'cut', from: '*', to: 'S2', bothWays: false, at: 0 })).toEqual(['C1-S2', 'S1-S2', 'S3-S2']);
+    expect(cutBy({ kind: 'cut', from: 'S2', to: '*', bothWays: false, at: 0 })).toEqual(['S2-C1', 'S2-S1', 'S2-S3']);
+    expect(cutBy({ kind: 'cut', from: 'S2', to: '*', bothWays: true, at: 0 })).toEqual(
+      cutBy({ kind: 'isolate', process: 'S2', at: 0 }),
+    );
+  });
+
   it('isolate: every link of one process, clients included', () => {
     expect(cutBy({ kind: 'isolate', process: 'S2', at: 0 })).toEqual(
       ['C1-S2', 'S1-S2', 'S2-C1', 'S2-S1', 'S2-S3', 'S3-S2'].sort(),

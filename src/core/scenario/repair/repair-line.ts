@@ -268,7 +268,7 @@ function repairTarget(text: string, { target }: FaultSyntax): string {
       return text
         .replace(/ ?(?:<-{1,2}>|-{1,2}(?![->])) ?/, '-')
         .replace(/ ?-{1,2}> ?/, '->')
-        .replace(/^(\w+) ?<-(\w+)$/, '$2->$1');
+        .replace(/^([\w*]+) ?<-([\w*]+)$/, '$2->$1');
     case 'groups': {
       const groups = text.replace(/[\]})] ?,? ?[[{(]/g, '/').split(/[/|;]/);
       // Without a group separator, a space could separate either processes or groups, so nothing is repaired.

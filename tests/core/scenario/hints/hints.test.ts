@@ -26,6 +26,9 @@ it.each([
   ['@1s crash the current leader', '@1s crash leader'],
   ['@1s cut leader-a follower', '@1s cut leader-follower'],
   ['@1s cut S1>S2', '@1s cut S1->S2'],
+  ['@1s cut *>S2', '@1s cut *->S2'],
+  ['@1s cut all->S2', '@1s cut *->S2'],
+  ['@1s cut S2->others', '@1s cut S2->*'],
   ['@1s drop S1>S2.1', '@1s drop S1-S2.1'],
 ])('for %s suggests %s', (line, suggested) => {
   const [problem] = read(`raft\n${line}`).problems;

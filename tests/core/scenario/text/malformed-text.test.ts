@@ -136,7 +136,7 @@ describe('a text that cannot be read', () => {
       'raft clients=2\n@3s cut C1-C2',
       'line 2: faults[0].to: there is no link C1-C2: clients do not talk to each other',
     ],
-    ['raft\n@3s cut *-S1', 'line 2: faults[0].from: "*" is no id: a letter, then at most 15 letters and digits'],
+    ['raft\n@3s cut **-S1', 'line 2: faults[0].from: "**" is no id: a letter, then at most 15 letters and digits'],
     ['raft\n@3s degrade S1-S2', 'line 2: faults[0]: a link is degraded by at least one of loss, duplicate and delay'],
     [
       'raft\n@3s degrade S1-S2 los=1%',
@@ -231,6 +231,6 @@ describe('a text that cannot be read', () => {
   it('has no more problems told than anyone reads', () => {
     expect(problemsWith(`raft\n${'@1s explode S1\n'.repeat(30)}`).split('\n')).toHaveLength(20);
     expect(problemsWith(`raft\n${'@1s pause S9\n'.repeat(30)}`).split('\n')).toHaveLength(20);
-    expect(problemsWith(`raft\n${'@1s cut *-S1\n'.repeat(30)}`).split('\n')).toHaveLength(20);
+    expect(problemsWith(`raft\n${'@1s cut **-S1\n'.repeat(30)}`).split('\n')).toHaveLength(20);
   });
 });
