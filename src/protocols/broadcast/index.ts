@@ -31,6 +31,7 @@ export const broadcast = defineProtocol({
     broadcast: ({ text }: Named) => ({ text: `sends ${text}`, tone: 'following' }),
     deliver: ({ text }: Named) => ({ text: `delivers ${text}`, tone: 'following' }),
     hold: ({ text }: Named) => ({ text: `holds ${text}`, tone: 'seeking' }),
+    local: () => ({ text: 'local step', tone: 'neutral' }),
   },
   names: { ...PEOPLE, S: 'Member' },
   processes: { usual: 3, min: 2 },

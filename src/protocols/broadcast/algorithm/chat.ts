@@ -21,6 +21,7 @@ export const PROMPTS: readonly Prompt[] = [
   { name: 'ask', title: 'Ask', event: { type: 'ask' } },
   { name: 'suggest', title: 'Suggest', event: { type: 'suggest' } },
   { name: 'broadcast', title: 'Broadcast', event: { type: 'broadcast' }, takes: { example: 'm1', parse: parseName } },
+  { name: 'local', title: 'Local step', event: { type: 'local' } },
 ];
 
 /** A name must fit on a message in the figures. */

@@ -1,6 +1,6 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
 import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
-import { causalTurn, fifoTurn, ignoresCopy, relays, senderWaits, totalTurn } from './member.ts';
+import { causalTurn, fifoTurn, ignoresCopy, ignoresLocalStep, relays, senderWaits, totalTurn } from './member.ts';
 import { KLEPPMANN } from './options.ts';
 
 export const listing = [
@@ -42,6 +42,10 @@ export const listing = [
           'Demand equal vectors': 'needs = delivered',
         },
       }),
+    ),
+    section(
+      'When a member takes a local step',
+      offer(ignoresLocalStep, { mistakes: { 'Count local steps too': 'false' } }),
     ),
   ),
   ...onlyWith(

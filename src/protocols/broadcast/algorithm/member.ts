@@ -39,7 +39,9 @@ export interface Member {
 
 type Next = Reaction<Member>;
 type MemberEvent =
-  Received | { readonly type: Wish | 'reply' | 'chatter' } | { readonly type: 'broadcast'; readonly text?: string };
+  | Received
+  | { readonly type: Wish | 'reply' | 'chatter' | 'local' }
+  | { readonly type: 'broadcast'; readonly text?: string };
 
 /** The time between two lines that a member says by itself. */
 const PAUSE = [50 * MS, 800 * MS] as const;
@@ -64,6 +66,7 @@ export const member = reducer<Member, MemberEvent>({
     suggest: (state) => speak(state, 'suggest'),
     broadcast: (state, { text = nextName(state) }) => broadcast(state, { text }),
     reply,
+    local: takeLocalStep,
     Post: receive,
     Relay: receive,
     Submit: (state, { payload }) => sequence(state, payload),
@@ -116,10 +119,18 @@ function isDue(state: Member, post: Post): boolean {
 }
 
 /** What a held message waits for, in words. Under a changed rule, no message need be missing. */
-export function awaitedBy({ setup, delivered, chat }: Member, post: Post): string {
+export function awaitedBy(state: Member, post: Post): string {
+  const { setup, delivered, chat } = state;
   if (post.position !== undefined) return post.position > chat.length + 1 ? `#${chat.length + 1}` : 'its turn';
+  if (awaitsLocalStep(state, post)) return `a message that ${post.sender} never sent`;
   const place = needsOf(setup, post).findIndex((needed, index) => needed > (delivered[index] ?? 0));
   return place < 0 ? 'its turn' : `message ${(delivered[place] ?? 0) + 1} of ${setup.processes[place]}`;
+}
+
+/** The vector counts a local step of its sender, which the member takes for a message that is still missing. */
+export function awaitsLocalStep({ setup, delivered }: Member, post: Post): boolean {
+  const place = setup.processes.indexOf(post.sender);
+  return post.localSteps !== undefined && (needsOf(setup, post)[place] ?? 0) > (delivered[place] ?? 0);
 }
 
 /** How many messages of each member come before this one, in causal or FIFO order. */
@@ -170,6 +181,22 @@ function reply(state: Member): Next {
   return after(drafts.length > 0 ? [typing(state)] : [], broadcast({ ...state, drafts }, line));
 }
 
+export const ignoresLocalStep = rule('ignores-local', {
+  says: 'The vector counts only messages, and no local steps.',
+  source: KLEPPMANN,
+  is: 'true',
+});
+
+function takeLocalStep(state: Member): Next {
+  const { id, options } = state.setup;
+  const isCounted = options.order === 'causal' && !ignoresLocalStep(state);
+  return [isCounted ? { ...state, delivered: countedUp(state, id) } : state, [step('local', { isCounted })]];
+}
+
+function countedUp({ setup, delivered }: Member, id: ProcessId): readonly number[] {
+  return delivered.map((count, index) => (setup.processes[index] === id ? count + 1 : count));
+}
+
 export const senderWaits = rule('sender-waits', {
   says: 'In total order, the sender too waits for the sequencer’s number.',
   source: KLEPPMANN,
@@ -180,13 +207,17 @@ function broadcast(before: Member, line: Line): Next {
   const { id, processes, options } = before.setup;
   const state = { ...before, sent: before.sent + 1 };
   const plain: Post = { ...line, sender: id, number: state.sent };
-  const post =
-    options.order === 'causal' ? { ...plain, needs: shiftOwnEntry(state.setup, state.delivered, id, 1) } : plain;
+  const post = options.order === 'causal' ? withVector(state, plain) : plain;
   const told = step('broadcast', named(post));
   if (options.order !== 'total') return after([told, ...toOthers(state, 'Post', post)], accept(state, post));
   if (isSequencer(state)) return after([told], sequence(state, post));
   const submitted = [told, send(processes[0] ?? id, 'Submit', post)];
   return after(submitted, senderWaits(state) ? [state, []] : accept(state, post));
+}
+
+function withVector({ setup, delivered, chat }: Member, post: Post): Post {
+  const localSteps = delivered.reduce((sum, count) => sum + count, 0) - chat.length;
+  return { ...post, needs: shiftOwnEntry(setup, delivered, setup.id, 1), ...(localSteps > 0 && { localSteps }) };
 }
 
 /** The order in which messages reach the sequencer becomes the order of all. */
@@ -234,8 +265,7 @@ function release([state, effects]: Next): Next {
 function deliver(state: Member, post: Post): Next {
   const { id, processes } = state.setup;
   const place = processes.indexOf(post.sender);
-  const delivered = state.delivered.map((count, index) => (index === place ? count + 1 : count));
-  const next = { ...state, delivered, chat: state.chat.push(post) };
+  const next = { ...state, delivered: countedUp(state, post.sender), chat: state.chat.push(post) };
   const told = step('deliver', named(post));
   if (post.expects === undefined || processes[(place + 1) % processes.length] !== id) return [next, [told]];
   const drafts = [...state.drafts, { text: post.expects, replyTo: idOf(post) }];

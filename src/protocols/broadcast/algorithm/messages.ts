@@ -18,11 +18,14 @@ export type Post = Line & {
   readonly number: number;
   /** Causal order: how many messages of each member the sender had delivered; with `vectors=birman` also this one. */
   readonly needs?: readonly number[];
+  /** How many local steps of the sender `needs` counts, if any. Only explanations read it, never the algorithm. */
+  readonly localSteps?: number;
   /** Total order: the place that the sequencer gave it, from 1. */
   readonly position?: number;
 };
 
 export type Named = { readonly id: string; readonly text: string };
+export type Local = { readonly isCounted: boolean };
 export type Held = Named & { readonly awaited: string };
 
 /** `S1.2` is the second broadcast of S1. */
@@ -52,6 +55,7 @@ export const steps = {
   broadcast: (who: ProcessId, { text }: Named) => `${who} broadcasts "${text}"`,
   hold: (who: ProcessId, { text, awaited }: Held) => `${who} holds "${text}" back, and waits for ${awaited}`,
   deliver: (who: ProcessId, { text }: Named) => `${who} delivers "${text}"`,
+  local: (who: ProcessId, { isCounted }: Local) => `${who} takes a local step${isCounted ? ', and counts it' : ''}`,
 };
 
 export type Received = EventsOf<typeof messages>;

@@ -39,7 +39,7 @@ function remember(history: History, event: TraceEvent): History {
     return { ...history, packets: packets.set(event.message, { ...packet, fate: event.kind }) };
   }
   const step = stepOf(event);
-  if (step === undefined || step.name === 'hold') return history;
+  if (step === undefined || step.name === 'hold' || step.name === 'local') return history;
   const act = { ...step.detail, process, event: event.id };
   return { ...history, [step.name]: history[step.name].set(`${process} ${act.id}`, act) };
 }

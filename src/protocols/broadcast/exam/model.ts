@@ -56,6 +56,7 @@ export const model: ExamModel<GroupState> = {
   ],
   tell(event) {
     const step = stepOf(event);
+    if (step?.name === 'local') return undefined;
     if (step?.name !== 'hold') return step && `${step.process} ${step.name}s ${step.detail.text}`;
     // "Message 2" would be taken for m2.
     const awaited = step.detail.awaited.replace(

@@ -9,7 +9,7 @@ import {
   statesIn,
   type World,
 } from '../../../core/sim/define.ts';
-import { type Member, member, TURNS } from '../algorithm/member.ts';
+import { awaitsLocalStep, type Member, member, TURNS } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, lastSent, type Post, stepsIn } from '../algorithm/messages.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
 import { lostCopy, replyFirst } from '../claims/claims.ts';
@@ -113,10 +113,15 @@ function missing(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | 
   const due = deliveriesIn(world, trace).find(({ until }) => until === undefined);
   if (due === undefined) return undefined;
   const { id, reader, text, isRead } = due;
-  const isUnrelayed = isRead && !stateIn(member, world, reader)?.received.get(id) && !lastSent('Relay', trace);
+  const state = stateIn(member, world, reader);
+  const isUnrelayed = isRead && !state?.received.get(id) && !lastSent('Relay', trace);
+  const held = state?.queue.find((post) => idOf(post) === id && awaitsLocalStep(state, post));
+  const lack = held
+    ? say`<fault>${reader} still holds "${text}" back</fault>, and waits for a message that ${held.sender} never sent.`
+    : say`<fault>${reader} has not read</fault> "${text}"${isRead ? say`, although another member has` : ''}.`;
   return {
     result: verdicts.some(({ holds }) => holds === false) ? 'allowed' : 'open',
-    text: say`<fault>${reader} has not read</fault> "${text}"${isRead ? say`, although another member has` : ''}.${isUnrelayed ? say` The direct copy did not arrive, and nobody relays the message.` : ''}`,
+    text: say`${lack}${isUnrelayed ? say` The direct copy did not arrive, and nobody relays the message.` : ''}`,
     isKey: true,
     focus: {
       missing: { type: isRead ? 'Post' : 'Submit', to: isRead ? reader : trace.lanes },

@@ -12,10 +12,20 @@ import {
   statesIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { causalTurn, fifoTurn, ignoresCopy, member, TURNS, totalTurn } from '../algorithm/member.ts';
+import {
+  awaitsLocalStep,
+  causalTurn,
+  fifoTurn,
+  ignoresCopy,
+  ignoresLocalStep,
+  member,
+  TURNS,
+  totalTurn,
+} from '../algorithm/member.ts';
 import {
   type Held,
   idOf,
+  type Local,
   lacksQuestion,
   lastStep,
   type messages,
@@ -43,7 +53,7 @@ interface AtDelivery extends Occasion {
 
 export const tell = narration<typeof messages, typeof steps>({
   arrivals: { Relay: ofCopy },
-  steps: { broadcast: ofSubmission, hold: ofHold, deliver: ofDelivery },
+  steps: { broadcast: ofSubmission, hold: ofHold, deliver: ofDelivery, local: ofLocalStep },
 });
 
 function ofSubmission({ who, detail: { text }, scenario }: AtStep<Named>): Telling | undefined {
@@ -54,6 +64,16 @@ function ofSubmission({ who, detail: { text }, scenario }: AtStep<Named>): Telli
   };
 }
 
+function ofLocalStep({ who, detail: { isCounted }, decided }: AtStep<Local>): Telling {
+  const vector = isCounted ? say`, but <fault>its vector counts it</fault>` : say`, and its vector does not count it`;
+  return {
+    text: say`${who} takes a <now>local step</now>. That sends no message${decided(ignoresLocalStep) ? vector : ''}.`,
+    title: 'A local step',
+    weight: isCounted ? 'key' : 'turn',
+    despite: [ignoresLocalStep],
+  };
+}
+
 function ofCopy({ who, payload, decided }: AtArrival<Post>): Telling | undefined {
   if (!decided(ignoresCopy)?.result) return undefined;
   const text = say`${who} gets "${payload.text}" again through a relay, and ignores this copy.`;
@@ -61,9 +81,11 @@ function ofCopy({ who, payload, decided }: AtArrival<Post>): Telling | undefined
 }
 
 function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<Held>): Telling | undefined {
-  const held = stateIn(member, world(), who)?.queue.find((post) => idOf(post) === id);
+  const state = stateIn(member, world(), who);
+  const held = state?.queue.find((post) => idOf(post) === id);
   // After a pause, the awaited message can follow in the same instant.
-  if (held === undefined) return undefined;
+  if (state === undefined || held === undefined) return undefined;
+  if (awaitsLocalStep(state, held)) return ofNeedlessHold(who, held);
   const first = statesIn(member, world())
     .flatMap(({ chat }) => chat.slice(0))
     .find(({ position, number, sender }) => awaited === `#${position}` || awaited === `message ${number} of ${sender}`);
@@ -82,6 +104,20 @@ function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<
     weight: 'key',
     focus: { chain: 1, effects: false, missing, also: held.needs && [{ ...missing, to: [held.sender, who] }] },
     rule,
+  };
+}
+
+function ofNeedlessHold(who: ProcessId, { text, sender, needs = [] }: Post): Telling {
+  const fault = say`waits for a message that ${sender} never sent`;
+  const why = say`The vector [${needs}] counts a local step of ${sender} as a message.`;
+  return {
+    text: say`${who} <now>holds "${text}" back</now>, and <fault>${fault}</fault>. ${why}`,
+    plain: say`${who} holds "${text}" back.`,
+    title: `${who} holds ${text}`,
+    why,
+    weight: 'harm',
+    focus: { chain: 1, effects: false },
+    rule: causalTurn,
   };
 }
 

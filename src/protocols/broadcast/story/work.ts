@@ -41,7 +41,9 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
         : tellMissing(missing, all.length),
   };
   // A silent group is out of service only if somebody was to speak.
-  const speakers = scenario.faults.flatMap((fault) => (fault.kind === 'trigger' && fault.at < world.at ? [fault] : []));
+  const speakers = scenario.faults.flatMap((fault) =>
+    fault.kind === 'trigger' && fault.timer !== 'local' && fault.at < world.at ? [fault] : [],
+  );
   const silenced = trace.steps('broadcast').length === 0 ? speakers.slice(0, 1) : [];
   const jobs = silenced.map(({ process, at }): Job => ({ process, from: at, until: at, status: 'abandoned' }));
   return [
