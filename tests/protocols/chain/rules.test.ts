@@ -4,7 +4,7 @@ import { rulesOf } from '../../../src/core/rules/listing.ts';
 import { mistakesOf } from '../../../src/core/sim/changes/rule-changes.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { runText } from '../../support/gallery-run.ts';
-import { brokenClaims } from '../../support/run-queries.ts';
+import { brokenClaims, stepsBy } from '../../support/run-queries.ts';
 import { definition } from './chain-run.ts';
 
 const BUSY = `
@@ -47,6 +47,7 @@ const FAILURES: Record<string, readonly [lines: string, claim?: string]> = {
   'answer-version "clean"': [SLOW_ACKS, 'linearizable'],
   'timed-out "false"': ['@200ms crash S2\n@300ms C1 write x'],
   'timed-out': [TAIL_CUT_OFF, 'linearizable'],
+  'long-enough': ['@200ms crash S2\n@200ms crash S3\n@300ms C1 write x'],
   'join-position': [REJOINS, 'acknowledged-survives'],
 };
 
@@ -67,6 +68,41 @@ describe.each(['chain', 'craq'])('the rules of %s', (id) => {
     expect(brokenClaims(original)).toEqual([]);
     if (claim) expect(brokenClaims(changed)).toContain(claim);
     else expect([original, changed].map(isServed)).toEqual([true, false]);
+  });
+
+  describe.each([1, 3])('keep a chain of two, with %i controllers,', (count) => {
+    const processes = ['S1', 'S2', 'S3', ...['M1', 'M2', 'M3'].slice(0, count)];
+    const shortened = (...lines: string[]) =>
+      runText(
+        [
+          `${id} processes=${processes} duration=4s`,
+          'rule long-enough "remaining >= 2"',
+          '@1.3s C1 write x=1',
+          ...lines,
+        ].join('\n'),
+      );
+    const chainsIn = (ended) => [
+      ...new Set(stepsBy(ended, 'configure', 'S2').map(({ detail }) => detail.chain.join())),
+    ];
+
+    it('and say why the write waits', () => {
+      const ended = shortened('@600ms crash S3', '@1.2s crash S1');
+      expect(chainsIn(ended)).toEqual(['S1,S2,S3', 'S1,S2']);
+      const told = JSON.stringify(explainRun(ended));
+      expect(told).toContain('A chain of 1 server would be too short');
+      expect(told).toContain('out, because the chain would be too short');
+    });
+
+    it('and take the silent server out once another has joined', () => {
+      const ended = shortened('@600ms..2s crash S3', '@1.2s crash S1');
+      expect(chainsIn(ended)).toEqual(['S1,S2,S3', 'S1,S2', 'S2,S3']);
+      expect([isServed(ended), brokenClaims(ended)]).toEqual([true, []]);
+    });
+
+    it('and go on when the silent server returns', () => {
+      const ended = shortened('@600ms crash S3', '@1.2s..2s crash S1');
+      expect([chainsIn(ended).at(-1), isServed(ended), brokenClaims(ended)]).toEqual(['S1,S2', true, []]);
+    });
   });
 
   it('see a commit at the head, which no ack precedes', () => {

@@ -61,6 +61,7 @@ const rule = rulesOver(({ rules }: Judgement) => rules, {
   timeout: ['time', 'the failure timeout', ({ options }) => options.detectAfter],
   lease: ['time', 'the length of a lease', ({ options }) => leaseOf(options)],
   servers: ['number', SERVERS, ({ configuration }) => configuration.members.length],
+  remaining: ['number', 'the servers that the chain would have without the silent ones'],
 });
 
 export const storesFirst = rule('stores-first', {
@@ -82,10 +83,12 @@ export function nextConfiguration(judgement: Judgement, now: number): Configurat
   const { servers, configuration, reports } = judgement;
   const epoch = configuration.epoch + 1;
   if (configuration.epoch === UNCONFIGURED.epoch) return { epoch, members: servers.map((id) => ({ id, since: 0 })) };
-  const left = configuration.members.filter(({ id }) => !isSilent(judgement, id, now));
+  const left = heardMembers(judgement, now);
   if (left.length < configuration.members.length) {
     // Somebody must be there who has everything: one that was put at the end and has not been brought up to date has not.
-    return left.some((member) => isWhole(reports, member)) ? { epoch, members: left } : undefined;
+    if (!left.some((member) => isWhole(reports, member))) return undefined;
+    if (isLongEnough(judgement, { remaining: left.length })) return { epoch, members: left };
+    // The silent ones stay. A server that joins now may let them be taken out at a later check.
   }
   const ready = servers.find((id) => isReady(judgement, id, now));
   if (ready === undefined) return undefined;
@@ -96,9 +99,28 @@ export function nextConfiguration(judgement: Judgement, now: number): Configurat
 export const isTimedOut = rule('timed-out', {
   says: 'A server that is silent for too long is taken out, if an up-to-date one remains.',
   source: 'Chain Replication §3, the master; the timeout is added',
-  facts: ['silence', 'timeout', 'lease'],
+  facts: ['silence', 'timeout', 'lease', 'servers'],
   is: 'silence > timeout',
 });
+
+export const isLongEnough = rule('long-enough', {
+  says: 'The chain may shrink to a single server.',
+  source: 'Chain Replication §3',
+  facts: ['remaining', 'servers'],
+  is: 'remaining >= 1',
+});
+
+/** The silent servers that stay in the chain only because it would be too short without them. */
+export function keptForLength(judgement: Judgement, now: number): readonly ProcessId[] {
+  const left = heardMembers(judgement, now);
+  const isKept =
+    left.some((member) => isWhole(judgement.reports, member)) && !isLongEnough(judgement, { remaining: left.length });
+  return isKept ? judgement.configuration.members.flatMap((member) => (left.includes(member) ? [] : member.id)) : [];
+}
+
+function heardMembers(judgement: Judgement, now: number): readonly Member[] {
+  return judgement.configuration.members.filter(({ id }) => !isSilent(judgement, id, now));
+}
 
 export function isSilent(judgement: Judgement, server: ProcessId, now: number): boolean {
   const silence = now - (judgement.reports[server]?.heardAt ?? now);

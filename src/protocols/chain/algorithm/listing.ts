@@ -1,6 +1,6 @@
 /** The two algorithms as the page lists them, the usual mistakes in each rule, and their flaws. */
 import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
-import { isTimedOut, joinPosition, storesFirst } from './control.ts';
+import { isLongEnough, isTimedOut, joinPosition, storesFirst } from './control.ts';
 import { answerVersion, hasLease, isCaughtUp, isClean, readVersion, servesReads } from './reads.ts';
 import { commits, getsMissing, isCurrentEpoch, isInOrder, isNewRequest, resends, waitsForCommit } from './updates.ts';
 
@@ -44,6 +44,8 @@ const repairs = [
     'When the control plane checks the heartbeats',
     'Its answer to a heartbeat renews the lease of a server in the chain.',
     offer(isTimedOut, { leftOut: 'false', mistakes: { 'Do not wait for the lease to end': 'silence > lease / 2' } }),
+    offer(isLongEnough, { mistakes: { 'Keep at least two servers': 'remaining >= 2' } }),
+    'If the chain would be too short, the silent servers stay in it until they return or another server joins.',
     offer(joinPosition, { mistakes: { 'Join as the head': '1' } }),
     offer(storesFirst, { leftOut: 'false' }),
   ),

@@ -29,14 +29,14 @@ export function takesReads(state: ServerState): boolean {
 export const isCaughtUp = rule('caught-up', {
   says: 'The server answers only when it has caught up in this epoch.',
   source: 'Chain Replication §3, extending a chain',
-  facts: ['syncedEpoch', 'myEpoch'],
+  facts: ['syncedEpoch', 'myEpoch', 'myLastSeq', 'position', 'servers'],
   is: 'syncedEpoch = myEpoch',
 });
 
 export const hasLease = rule('has-lease', {
   says: 'The server answers only while its lease lasts.',
   source: 'Added: Gray, Cheriton: Leases, 1989',
-  facts: ['now', 'leaseUntil'],
+  facts: ['now', 'leaseUntil', 'position', 'servers'],
   is: 'now < leaseUntil',
 });
 

@@ -11,6 +11,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { chainOf, isController, predecessorOf, tailOf } from '../algorithm/configuration.ts';
+import { keptForLength } from '../algorithm/control.ts';
 import { controlPlane, leads } from '../algorithm/control-plane.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { inProcess, isSynced, type ServerState, successorIn } from '../algorithm/state.ts';
@@ -51,6 +52,9 @@ export function tellNoRepair(world: World): Words {
   const chain = chainOf(decidedChain(world));
   const audible = withStatus(world, 'up', chain).filter((id) => !isCut(world, id, leader));
   if (audible.length === 0) return say`${leader} hears no server of the chain that could take over.`;
+  const state = stateIn(controlPlane, world, leader);
+  const kept = state ? keptForLength(state, readingOf(world, leader)) : [];
+  if (kept.length > 0) return say`${leader} does not take ${listOf(kept)} out, because the chain would be too short.`;
   return audible.length === chain.length && silentAt(leader, world).length === 0
     ? say`${leader} still hears all its servers, so it repairs nothing.`
     : '';

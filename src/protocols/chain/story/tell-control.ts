@@ -1,6 +1,6 @@
 /** The sentences of the control plane, and of a server that takes its place in a new chain. */
 import { say, type Words } from '#say';
-import { joined, listOf, roundedLength } from '../../../core/base/words.ts';
+import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
 import {
   type AtStep,
   type FocusSpec,
@@ -18,7 +18,7 @@ import { whySilent } from '../../../story/why/holdup.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { chainOf, isController, predecessorOf } from '../algorithm/configuration.ts';
-import { isTimedOut, joinPosition, storesFirst } from '../algorithm/control.ts';
+import { isLongEnough, isTimedOut, joinPosition, keptForLength, storesFirst } from '../algorithm/control.ts';
 import { type ControlState, controlPlane, leads } from '../algorithm/control-plane.ts';
 import { type Announced, lastStep, payloadAt, stepsIn, type Update, updatesText } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';
@@ -48,6 +48,24 @@ export function ofLoneLeader({ who, world }: Occasion): Telling | undefined {
   const fault = say`only ${reached} of ${all.length} controllers`;
   const text = say`${who} still acts as leader and proposes a new chain, but its side has <fault>${fault}</fault>. Without a majority it may not announce that chain.`;
   return { text, title: 'No majority', weight: 'key', focus: NO_MESSAGES };
+}
+
+/** Told at the first check that keeps these servers. */
+export function ofKeptServers({ who, world, decided }: Occasion): Telling | undefined {
+  const decision = isController(who) ? decided(isLongEnough) : undefined;
+  const state = decision?.result === false && stateIn(controlPlane, world(), who);
+  if (!decision || !state) return undefined;
+  const kept = keptForLength(state, state.lookedAt);
+  if (kept.length <= keptForLength(state, state.lookedAt - state.options.heartbeat).length) return undefined;
+  const fault = say`keeps ${listOf(kept)} in the chain`;
+  return {
+    text: say`${who} has waited in vain for a heartbeat, but <fault>${fault}</fault>. A chain of ${count(decision.facts.remaining, 'server')} would be too short.`,
+    title: 'The chain stays',
+    weight: 'key',
+    focus: NO_MESSAGES,
+    rule: isLongEnough,
+    despite: [isLongEnough],
+  };
 }
 
 export function ofCopy({ who, world }: Occasion): Telling {
@@ -99,7 +117,7 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
   return {
     text,
     rule: joinPosition,
-    despite: [joinPosition],
+    despite: [joinPosition, isLongEnough],
     title: `${added.id} joins`,
     weight: 'key',
     focus: announcing(at),

@@ -8,7 +8,15 @@ import { serverIn } from '../algorithm/server.ts';
 import { commits, isCurrentEpoch } from '../algorithm/updates.ts';
 import { commitsEarly } from './obstacles.ts';
 import { decidedChain } from './onlooker.ts';
-import { NO_MESSAGES, ofConfiguration, ofCopy, ofLoneCandidate, ofLoneLeader, ofSync } from './tell-control.ts';
+import {
+  NO_MESSAGES,
+  ofConfiguration,
+  ofCopy,
+  ofKeptServers,
+  ofLoneCandidate,
+  ofLoneLeader,
+  ofSync,
+} from './tell-control.ts';
 import { ofAnswer } from './tell-harm.ts';
 import { ofQuery, ofRead, ofWaitingRead } from './tell-reads.ts';
 import { ofClean, ofResend, ofUpdate } from './tell-writes.ts';
@@ -38,7 +46,12 @@ export const tell = narration<typeof messages, typeof steps>({
     Request: (at) => (at.payload.op === 'read' ? ofWaitingRead(at) : undefined),
     Query: ofWaitingRead,
   },
-  events: { crash: ofCrash, send: (at) => ofRefusal(at) ?? ofResend(at), respond: ofAnswer, timer: tellClient },
+  events: {
+    crash: ofCrash,
+    send: (at) => ofRefusal(at) ?? ofResend(at),
+    respond: ofAnswer,
+    timer: (at) => ofKeptServers(at) ?? tellClient(at),
+  },
 });
 
 const NEEDED_FOR = {
