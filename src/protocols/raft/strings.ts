@@ -246,6 +246,8 @@ export const isUnavailable = (process: string, servers: readonly string[]) =>
 export const answersAlone = (process: string) => say`${process} answered from its own copy, without asking a majority.`;
 export const answersByLease = (process: string) =>
   say`${process} answered alone, trusting its lease: a majority’s promise not to vote for a while.`;
+export const answersByStretchedLease = (process: string) =>
+  say`${process} answered alone: its clock was set back, so its expired lease still seemed valid.`;
 export const answersConfirmed = (process: string) =>
   say`${process} answered only after a majority had confirmed that it is still the leader.`;
 export const stores = 'stores';

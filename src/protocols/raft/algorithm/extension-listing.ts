@@ -46,7 +46,10 @@ export const extensionListing = [
     section(
       'When heartbeats renew the lease',
       offer(keepsPromise, { leftOut: 'false' }),
-      offer(isLeaseValid, { leftOut: 'true', mistakes: { 'Leave no margin': 'elapsed < lease' } }),
+      offer(isLeaseValid, {
+        leftOut: 'true',
+        mistakes: { 'Leave no margin': 'elapsed < lease', 'Go by the time of day': 'wallElapsed < lease - margin' },
+      }),
     ),
   ),
   ...onlyWith(

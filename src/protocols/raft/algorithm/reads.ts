@@ -31,7 +31,8 @@ export function nextRound(context: RaftContext, event: Timed | undefined): RaftC
   if (!countsRounds(context)) return context;
   const next = copyOf(context);
   next.round = context.round + 1;
-  if (confirms(context)) next.rounds = [...context.rounds.slice(-ROUNDS_KEPT), { round: next.round, at: nowOf(event) }];
+  if (confirms(context))
+    next.rounds = [...context.rounds.slice(-ROUNDS_KEPT), { round: next.round, at: nowOf(event), wall: wallOf(event) }];
   return next;
 }
 
@@ -84,18 +85,24 @@ function isReadyForReads(context: RaftContext): boolean {
 export const isLeaseValid = rule('lease-valid', {
   says: 'The leader answers reads at once until its lease ends, less a margin for drift.',
   source: 'Ongaro’s dissertation §6.4.1',
-  facts: ['elapsed', 'lease', 'margin'],
+  facts: ['elapsed', 'wallElapsed', 'lease', 'margin'],
   is: 'elapsed < lease - margin',
 });
 
 /** Nobody else can have been elected by this reading of its own clock, if no other clock is much faster. */
-export function holdsLease(context: RaftContext, now: number): boolean {
+export function holdsLease(context: RaftContext, event: Timed): boolean {
   const { reads, leaderLease, assumedDrift } = context.self.options;
   if (reads !== 'lease' || context.gaveUpLease) return false;
   const round = confirmedRound(context);
   const sent = context.rounds.find((one) => one.round === round);
+  if (sent === undefined) return false;
   const margin = Math.ceil((leaderLease * assumedDrift) / 1_000_000);
-  return sent !== undefined && isLeaseValid(context, { elapsed: now - sent.at, lease: leaderLease, margin });
+  return isLeaseValid(context, {
+    elapsed: nowOf(event) - sent.at,
+    wallElapsed: wallOf(event) - sent.wall,
+    lease: leaderLease,
+    margin,
+  });
 }
 
 export const checksRead = rule('checks-read', {
@@ -114,7 +121,7 @@ export function leadRead(
   if (context.self.options.reads === 'leader-local' || !checksRead(context)) return serve(context, payload, from);
   if (isServedAnywhere(context, payload)) return serveAnywhere(context, { payload, from });
   if (!confirms(context)) return undefined;
-  if (holdsLease(context, nowOf({ reading })) && isReadyForReads(context)) return serve(context, payload, from);
+  if (holdsLease(context, { reading }) && isReadyForReads(context)) return serve(context, payload, from);
   const asked: PendingRead = { command: payload, from, round: context.round + 1, after: context.commitIndex };
   return broadcast({ ...context, reads: [...context.reads, asked] }, { reading });
 }
@@ -182,15 +189,19 @@ export function shownIndex({ self, lastApplied }: Pick<RaftContext, 'self' | 'la
 export const keepsPromise = rule('lease-promise', {
   says: 'A follower neither stands nor votes until the lease has ended.',
   source: 'Ongaro’s dissertation §6.4.1',
-  facts: ['silence', 'lease'],
+  facts: ['silence', 'wallSilence', 'lease'],
   is: 'silence < lease',
 });
 
 /** As a server that follows a leader with a lease: until when it has promised neither to stand nor to vote. */
 export function isPromised(context: RaftContext, event: Timed): boolean {
-  const { self, heardAt } = context;
+  const { self, heardAt, heardAtWall } = context;
   if (self.options.reads !== 'lease' || !Number.isFinite(heardAt)) return false;
-  return keepsPromise(context, { silence: nowOf(event) - heardAt, lease: self.options.leaderLease });
+  return keepsPromise(context, {
+    silence: nowOf(event) - heardAt,
+    wallSilence: wallOf(event) - heardAtWall,
+    lease: self.options.leaderLease,
+  });
 }
 
 export function hearLeader(context: RaftContext, event: Timed): RaftContext {
@@ -198,6 +209,7 @@ export function hearLeader(context: RaftContext, event: Timed): RaftContext {
   if (reads !== 'lease' && !preVote && !checkQuorum && context.log.configured === null) return context;
   const next = copyOf(context);
   next.heardAt = nowOf(event);
+  next.heardAtWall = wallOf(event);
   return next;
 }
 
@@ -218,4 +230,8 @@ export function needsNoop(context: RaftContext): boolean {
 
 export function nowOf(event: Timed | undefined): number {
   return event?.reading?.monotonic ?? 0;
+}
+
+function wallOf(event: Timed | undefined): number {
+  return event?.reading?.wall ?? 0;
 }

@@ -117,14 +117,14 @@ export function redirect(context: RaftContext, { from, payload }: Requested): Ne
 export const hasPrevious = rule('has-previous', {
   says: 'The log has the entry before the new ones, with the same term.',
   source: 'Raft §5.3',
-  facts: ['prevIndex', 'prevTerm', 'myLastIndex', 'myTermThere'],
+  facts: ['prevIndex', 'prevTerm', 'myLastIndex', 'myTermThere', 'myLastTerm', 'entries', 'commitIndex'],
   is: 'prevIndex <= myLastIndex and myTermThere = prevTerm',
 });
 
 export const followerCommit = rule('follower-commit', {
   says: 'It raises its commit index to the leader’s, but not past the new entries.',
   source: 'Raft, figure 2',
-  facts: ['leaderCommit', 'lastNewIndex', 'myLastIndex'],
+  facts: ['leaderCommit', 'lastNewIndex', 'myLastIndex', 'entries'],
   gives: 'number',
   is: 'min(leaderCommit, lastNewIndex)',
 });
@@ -147,25 +147,35 @@ export function appendEntries(before: RaftContext, event: AppendEntriesReceived)
   const prevIndex = Math.min(payload.prevIndex, lastIndex(log));
   const [merged, changes] = mergeEntries(context, prevIndex, payload.entries);
   const match = prevIndex + payload.entries.length;
-  const commit = followerCommit(merged, { leaderCommit: payload.commit, lastNewIndex: match });
+  const commit = followerCommit(merged, {
+    leaderCommit: payload.commit,
+    lastNewIndex: match,
+    entries: payload.entries.length,
+  });
   const [committed, effects] = commitTo(merged, commit);
   const [served, answers] = serveWhatWaited(committed);
   return [served, [...changes, ...effects, ...answers, answer(true, match)]];
 }
 
 /** The consistency check. What a snapshot covers is committed, and needs none. */
-function fitsLog(context: RaftContext, { prevIndex, prevTerm }: AppendEntries): boolean {
-  const { log } = context;
+function fitsLog(context: RaftContext, { prevIndex, prevTerm, entries }: AppendEntries): boolean {
+  const { log, commitIndex } = context;
   return (
     prevIndex < compactedIndex(log) ||
-    hasPrevious(context, { prevIndex, prevTerm, myTermThere: termAt(log, prevIndex) })
+    hasPrevious(context, {
+      prevIndex,
+      prevTerm,
+      myTermThere: termAt(log, prevIndex),
+      entries: entries.length,
+      commitIndex,
+    })
   );
 }
 
 export const deletesRest = rule('deletes-rest', {
   says: 'On a conflict, it deletes its entries after the last one that matches.',
   source: 'Raft §5.3',
-  facts: ['conflict'],
+  facts: ['conflict', 'entries'],
   is: 'conflict',
 });
 
@@ -175,7 +185,10 @@ function mergeEntries(context: RaftContext, prevIndex: number, entries: readonly
 
   const steps: Effect[] = [];
   let { log } = context;
-  if (matched < lastIndex(log) && deletesRest(context, { conflict: matched < prevIndex + entries.length })) {
+  if (
+    matched < lastIndex(log) &&
+    deletesRest(context, { conflict: matched < prevIndex + entries.length, entries: entries.length })
+  ) {
     log = truncate(log, matched);
     steps.push(step('truncate', { from: lastIndex(log) + 1 }));
   }
@@ -225,7 +238,7 @@ export const stepBack = rule('next-index', {
 export const newMatchIndex = rule('match-index', {
   says: 'After a success, it raises the follower’s matchIndex to the last entry of that request.',
   source: 'Raft, figure 2',
-  facts: ['lastNewIndex', 'myLastIndex'],
+  facts: ['lastNewIndex', 'myLastIndex', 'nextIndex'],
   gives: 'number',
   is: 'lastNewIndex',
 });
@@ -244,7 +257,7 @@ function noteProgress(context: RaftContext, { from, payload }: AppendEntriesRepl
       ? sendTo({ ...context, nextIndex: context.nextIndex.with(position, back) }, from, emptyHeartbeats)
       : [context, []];
   }
-  const match = newMatchIndex(context, { lastNewIndex: payload.match });
+  const match = newMatchIndex(context, { lastNewIndex: payload.match, nextIndex: next });
   const noted = match <= known && next > match ? context : progress(context, position, match);
   const [committed, effects] = noted === context ? [context, []] : commitWhatCounts(noted);
   // An empty heartbeat repeats no lost entries, so its answer must cause that.

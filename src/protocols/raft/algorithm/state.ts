@@ -98,11 +98,13 @@ export interface RaftContext extends Persistent, ExtensionState {
   readonly sentIndex: readonly number[];
   /** As leader: rounds of heartbeats so far, when each began, and the last that each process has answered. */
   readonly round: number;
-  readonly rounds: readonly { readonly round: number; readonly at: number }[];
+  readonly rounds: readonly { readonly round: number; readonly at: number; readonly wall: number }[];
   readonly acked: readonly number[];
   readonly reads: readonly PendingRead[];
   /** When a leader was heard last, by the own clock; kept only where a rule reads it. */
   readonly heardAt: number;
+  /** The time of day then. */
+  readonly heardAtWall: number;
 }
 
 /** State in, state and consequences out. */
@@ -134,6 +136,7 @@ export function createContext(input: RaftInput): RaftContext {
     reads: [],
     // After a crash it may have promised something that it has forgotten.
     heardAt: input.incarnation > 0 ? input.reading.monotonic : Number.NEGATIVE_INFINITY,
+    heardAtWall: input.incarnation > 0 ? input.reading.wall : Number.NEGATIVE_INFINITY,
     ...NEW_LEADERSHIP,
   };
 }
@@ -174,6 +177,7 @@ export function copyOf(context: RaftContext): Writable<RaftContext> {
     acked: context.acked,
     reads: context.reads,
     heardAt: context.heardAt,
+    heardAtWall: context.heardAtWall,
     checkedRound: context.checkedRound,
     change: context.change,
     leaving: context.leaving,
@@ -201,8 +205,10 @@ export const rule = rulesOver(({ self }: Server) => self.rules, {
   prevIndex: ['number', 'the index before the new entries'],
   prevTerm: ['number', 'the term of the leader’s entry there'],
   myTermThere: ['number', 'the term of this server’s entry there, or 0'],
+  entries: ['number', 'the entries in the message, or 0 in a heartbeat'],
   conflict: ['condition', 'a new entry has another term than this server’s entry at its index'],
   leaderCommit: ['number', 'the leader’s commit index'],
+  commitIndex: ['number', 'this server’s commit index'],
   lastNewIndex: ['number', 'prevIndex plus the number of new entries'],
   nextIndex: ['number', 'the index of the next entry to send to this follower'],
   followerLastIndex: ['number', 'the length of the follower’s log'],
@@ -212,7 +218,12 @@ export const rule = rulesOver(({ self }: Server) => self.rules, {
   answeredRound: ['number', 'the latest round of heartbeats that a majority has answered, or 0'],
   readRound: ['number', 'the first round of heartbeats after the read arrived'],
   elapsed: ['time', 'the time since it sent the latest heartbeats that a majority has answered'],
+  wallElapsed: [
+    'time',
+    'how far the time of day has moved since it sent the latest heartbeats that a majority has answered',
+  ],
   silence: ['time', 'the time since it last heard a leader, or restarted'],
+  wallSilence: ['time', 'how far the time of day has moved since it last heard a leader, or restarted'],
   lease: ['time', 'the length of the lease'],
   margin: ['time', 'how far clocks may drift apart during a lease'],
   lastApplied: ['number', 'the index of the last entry that this server has applied'],

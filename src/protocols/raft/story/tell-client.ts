@@ -1,11 +1,12 @@
 /** The sentences about what clients get. */
 import { say, type Words } from '#say';
 import { joined } from '../../../core/base/words.ts';
+import { compileOverFacts } from '../../../core/rules/rule.ts';
 import { type AtEvent, type EventId, inReach, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { lastReceived, lastSent, payloadAt, stepAt } from '../algorithm/messages.ts';
-import { holdsLease, isReadConfirmed, keepsPromise } from '../algorithm/reads.ts';
+import { holdsLease, isLeaseValid, isReadConfirmed, keepsPromise } from '../algorithm/reads.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, serverIn } from './cluster.ts';
 import { missedWrite, readsAskMajority } from './outcome.ts';
@@ -54,6 +55,7 @@ export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
   return {
     text: joined([text, served?.text]),
     assumes: [isReadConfirmed, keepsPromise],
+    despite: [isLeaseValid],
     plain: text,
     title: missed ? strings.titleStale : strings.titleReads(who),
     weight: missed ? 'harm' : served ? 'key' : 'detail',
@@ -68,10 +70,8 @@ export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
 }
 
 /** For a read that skipped the log: what its server relied on, with the followers' answers that it counted. */
-function howServed(
-  { past, world, scenario }: Occasion,
-  reply: EventId,
-): { text: Words; sends?: readonly EventId[] } | undefined {
+function howServed(at: Occasion, reply: EventId): { text: Words; sends?: readonly EventId[] } | undefined {
+  const { past, world, scenario } = at;
   const serve = stepAt(past, reply - 1);
   if (serve?.name !== 'serve') return undefined;
   const server = serve.process;
@@ -89,9 +89,18 @@ function howServed(
     return { text: strings.answersConfirmed(server), sends };
   }
   if (reads !== 'lease') return { text: strings.answersAlone(server) };
+  if (isLeaseStretched(at, serve.id)) return { text: strings.answersByStretchedLease(server) };
   const state = serverIn(world(), server);
-  const now = world().processes[past.lane(reply)]?.clock.monotonic ?? 0;
-  if (!holdsLease(state, now)) return { text: strings.answersAlone(server) };
+  const { reading: wall = 0, monotonic = 0 } = world().processes[past.lane(reply)]?.clock ?? {};
+  if (!holdsLease(state, { reading: { wall, monotonic } })) return { text: strings.answersAlone(server) };
   const sends = answers.filter(({ at }) => serve.at - at < state.self.options.leaderLease).map(({ send }) => send);
   return { text: strings.answersByLease(server), sends };
+}
+
+/** The rule in force let the server answer only because its time of day had jumped back. */
+function isLeaseStretched({ scenario, decided }: Occasion, serve: EventId): boolean {
+  const decision = scenario.faults.some(({ kind }) => kind === 'skew') ? decided(isLeaseValid, serve) : undefined;
+  if (!decision?.result || !decision.departs) return false;
+  const { expression, facts } = decision;
+  return facts.wallElapsed < facts.elapsed && !compileOverFacts(expression)({ ...facts, wallElapsed: facts.elapsed });
 }
