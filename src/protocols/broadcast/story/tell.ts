@@ -70,6 +70,7 @@ function ofLocalStep({ who, detail: { isCounted }, decided }: AtStep<Local>): Te
     text: say`${who} takes a <now>local step</now>. That sends no message${decided(ignoresLocalStep) ? vector : ''}.`,
     title: 'A local step',
     weight: isCounted ? 'key' : 'turn',
+    rule: ignoresLocalStep,
     despite: [ignoresLocalStep],
   };
 }

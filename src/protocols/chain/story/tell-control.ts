@@ -57,9 +57,9 @@ export function ofKeptServers({ who, world, decided }: Occasion): Telling | unde
   if (!decision || !state) return undefined;
   const kept = keptForLength(state, state.lookedAt);
   if (kept.length <= keptForLength(state, state.lookedAt - state.options.heartbeat).length) return undefined;
-  const fault = say`keeps ${listOf(kept)} in the chain`;
+  const fault = say`keeps ${kept.length === 1 ? 'it' : 'them'} in the chain`;
   return {
-    text: say`${who} has waited in vain for a heartbeat, but <fault>${fault}</fault>. A chain of ${count(decision.facts.remaining, 'server')} would be too short.`,
+    text: say`${who} suspects that ${listOf(kept)} ${kept.length === 1 ? 'has' : 'have'} failed, but <fault>${fault}</fault>. A chain of ${count(decision.facts.remaining, 'server')} would be too short.`,
     title: 'The chain stays',
     weight: 'key',
     focus: NO_MESSAGES,
