@@ -27,7 +27,7 @@ export function beliefOf(run: Simulation, process: ProcessId, at: TrueTime): Bel
   if (own.status === 'crashed') return { text: String(status), facts: [] };
   const facts = run.protocol
     .describe(own.snapshot)
-    .facts.filter(({ value }) => /[^–\s]/.test(value) && value.length <= LONGEST_VALUE)
+    .facts.filter(({ value, isDetail }) => !isDetail && /[^–\s]/.test(value) && value.length <= LONGEST_VALUE)
     .slice(0, MAX_FACTS);
   const role = tellOutdatedLead(run, world, process) ?? tellRole(run, process, at);
   return { text: String(joined([status, role, tellWait(run, process, at)])), facts };

@@ -14,9 +14,9 @@ function changedFacts(run: Simulation, lane: number, from: TrueTime, to: TrueTim
     const process = passingWorld(run, at).processes[lane];
     return process && run.protocol.describe(process.snapshot).facts;
   });
-  return before.flatMap(({ name, value }) => {
+  return before.flatMap(({ name, value, isDetail }) => {
     const now = after.find((one) => one.name === name)?.value;
-    return now === value ? [] : [strings.fact(name, abridged(value, 24))];
+    return now === value || isDetail ? [] : [strings.fact(name, abridged(value, 24))];
   });
 }
 

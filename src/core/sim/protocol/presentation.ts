@@ -219,6 +219,8 @@ export interface Fact {
   readonly inside?: DataTree;
   /** Kept in stable storage, so that it survives a crash. */
   readonly stable?: boolean;
+  /** Only the whole state shows it, and no sentence or summary. */
+  readonly isDetail?: true;
 }
 
 /** A named run of the gallery; opens as `#/protocol/path`. */

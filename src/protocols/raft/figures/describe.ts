@@ -1,10 +1,16 @@
 /** A server as the figures and the inspector show it. */
 
-import type { ProcessDescription } from '../../../core/sim/protocol/presentation.ts';
+import type { Fact, ProcessDescription } from '../../../core/sim/protocol/presentation.ts';
 import { hasEnoughVotes } from '../algorithm/election.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { describeConfiguration } from '../algorithm/messages.ts';
-import { configurationOf, isVoter, missingFromQuorum, previousConfiguration } from '../algorithm/quorum.ts';
+import {
+  configurationOf,
+  followersOf,
+  isVoter,
+  missingFromQuorum,
+  previousConfiguration,
+} from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, keepsVote, type RaftContext } from '../algorithm/state.ts';
 import * as strings from '../strings.ts';
 
@@ -33,9 +39,21 @@ export function describeServer(context: RaftContext, role: string): Pick<Process
       { name: strings.lastApplied, value: String(lastApplied) },
       { name: strings.leader, value: leader ?? strings.notKnown },
       { name: strings.stateMachine, value: values.join(' ') || strings.empty },
+      ...(role === 'leader' ? followerFacts(context) : []),
     ],
     ...(['pre-candidate', 'candidate', 'leader'].includes(role) ? { votes: votesOf(context, role === 'leader') } : {}),
   };
+}
+
+/** Figure 2's names. A leader that sends an entry leaves `nextIndex` until the follower has answered, as there. */
+function followerFacts(context: RaftContext): readonly Fact[] {
+  return (['nextIndex', 'matchIndex'] as const).map((name) => ({
+    name,
+    value: followersOf(context)
+      .map((id) => `${id}=${context[name][context.self.processes.indexOf(id)]}`)
+      .join(' '),
+    isDetail: true,
+  }));
 }
 
 /** The votes that count. A leader has enough, whatever has become of the configuration since. */
