@@ -15,13 +15,14 @@ import {
   type Words,
 } from '../story/marks/diagram-labels.ts';
 import { type PlacedMark, placedMarks, remarkTimes } from '../story/marks/placed-marks.ts';
+import { withLabels } from '../story/message-labels.ts';
 import { writtenTitle } from '../story/title.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 
 export function mermaidFile(run: Simulation, { from, to }: TimeSpan): Result<string, string> {
   const { trace, protocol, scenario } = run;
   const lookOf = ({ name, style = [] }: ReturnType<typeof authored>): Look => ({ words: name && textOf(name), style });
-  return toMermaid(trace, protocol, Math.floor(from), Math.ceil(to), {
+  return toMermaid(trace, withLabels(protocol, scenario), Math.floor(from), Math.ceil(to), {
     title: diagramWords(run).includes('title') ? writtenTitle(run) : undefined,
     remarks: placedMarks(run).flatMap((mark) => remarkOf(run, mark) ?? []),
     nameOf: (id) => lookOf(authored(run, (mark) => isLaneLabel(mark, id))).words ?? scenario.names?.[id],

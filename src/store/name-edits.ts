@@ -1,4 +1,4 @@
-/** Renames a process. That changes no event, so the playhead and the view stay. */
+/** Renames a process, the run or its messages. That changes no event, so the playhead and the view stay. */
 
 import { isSame } from '../core/base/is-same.ts';
 import type { ProcessId } from '../core/model/scenario.ts';
@@ -18,6 +18,13 @@ export function renameProcess(session: SessionStore, process: ProcessId, name: s
   const edited = normalScenario({ ...scenario, names: isDefault ? others : { ...others, [process]: name } }, protocol);
   if (!edited.ok) return session.tell(refusalText(edited.error, scenario, label));
   if (!isSame(edited.value.names, scenario.names)) session.revise(rewind(simulation, edited.value)[0], label);
+}
+
+/** Labels messages by their types, or in the lab's words again. */
+export function switchLabels(session: SessionStore, label: string): void {
+  const { simulation } = session.getState();
+  const { labels, ...plain } = simulation.scenario;
+  session.revise(rewind(simulation, labels ? plain : { ...plain, labels: 'types' })[0], label);
 }
 
 export function editTitle(session: SessionStore, title: string, label: string): void {

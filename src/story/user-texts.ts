@@ -7,7 +7,7 @@ import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 
 export interface NamedRun {
   readonly protocol: Pick<ProtocolDefinition, 'names' | 'englishNames' | 'ownOperations' | 'splitsTexts'>;
-  readonly scenario: Pick<Scenario, 'names' | 'processes' | 'clients'> &
+  readonly scenario: Pick<Scenario, 'names' | 'labels' | 'processes' | 'clients'> &
     Partial<Pick<Scenario, 'workload' | 'initial' | 'options' | 'faults' | 'rules'>>;
 }
 

@@ -220,6 +220,8 @@ export interface Scenario {
   readonly origin?: string;
   /** What the page calls processes. No run depends on it. */
   readonly names?: Readonly<Record<ProcessId, string>>;
+  /** Messages are labelled by their types, and not in the lab's words. No run depends on it. */
+  readonly labels?: 'types';
   readonly network: Network;
   readonly model: SystemModel;
   /** Only the options that differ from the protocol's defaults. */

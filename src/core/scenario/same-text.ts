@@ -4,7 +4,9 @@ import { isSame } from '../base/is-same.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { isWrittenAlike } from '../sim/as-written.ts';
 
-/** Like `isWrittenAlike`, but marks and the plot count. */
+/** Like `isWrittenAlike`, but marks, the plot and labels count. */
 export function hasSameText(one: Scenario, other: Scenario): boolean {
-  return isWrittenAlike(one, other) && isSame(one.marks, other.marks) && isSame(one.plot, other.plot);
+  return (
+    isWrittenAlike(one, other) && (['marks', 'plot', 'labels'] as const).every((key) => isSame(one[key], other[key]))
+  );
 }

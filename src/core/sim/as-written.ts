@@ -27,10 +27,10 @@ export function editWritten(scenario: Scenario, edit: (written: Scenario) => Sce
   return hasStaged(scenario) ? restaged(edit(asWritten(scenario))) : edit(scenario);
 }
 
-/** Use it in place of `isSame`. Marks, the plot and comments do not count, since they change no run. */
+/** Use it in place of `isSame`. Marks, the plot, labels and comments do not count, since they change no run. */
 export function isWrittenAlike(one: Scenario | undefined, other: Scenario | undefined): boolean {
   const [left, right] = [one, other].map(
-    (scenario) => scenario && without(without(without(asWritten(scenario), 'marks'), 'plot'), 'comments'),
+    (scenario) => scenario && { ...asWritten(scenario), marks: 0, plot: 0, labels: 0, comments: 0 },
   );
   return isSame(left, right);
 }

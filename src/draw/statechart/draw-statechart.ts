@@ -1,4 +1,5 @@
 /** Draws a process's statechart from the machine that it runs, and highlights the current state. */
+
 import * as strings from '#strings/statechart.ts';
 import { boxAt, padded, type Size } from '../../core/base/geometry.ts';
 import { listOf } from '../../core/base/words.ts';
@@ -9,6 +10,7 @@ import { roleChangeTaken, roleChartOf, roleState } from '../../core/sim/statecha
 import { activeStates, type Statechart, statechartOf } from '../../core/sim/statechart/statechart.ts';
 import { transitionsTaken } from '../../core/sim/statechart/transitions-taken.ts';
 import type { ProcessState } from '../../core/sim/world.ts';
+import { withLabels } from '../../story/message-labels.ts';
 import { soft, TONE_HUES } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { Run } from '../scene/input/content.ts';
@@ -42,9 +44,10 @@ export function arrangeChart(
   const isClient = scenario.clients.includes(process);
   const machine = machineFor(protocol, process, isClient);
   const isOfRoles = protocol.chartOfRoles === true && !isClient;
+  const { messages } = withLabels(protocol, scenario);
   const chart = isOfRoles
-    ? roleChartOf(trace, protocol.messages)
-    : statechartOf(machine, protocol.messages, protocol.extensionsIn?.(scenario));
+    ? roleChartOf(trace, messages)
+    : statechartOf(machine, messages, protocol.extensionsIn?.(scenario));
   const layout = layoutChart(chart, size);
   const takenBy = (state: ProcessState) =>
     isOfRoles ? roleChangeTaken(chart, protocol, trace, state) : transitionsTaken(machine, chart.transitions, state);

@@ -5,11 +5,11 @@ import { printSettings } from '../../core/scenario/text/print.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { without } from '../../core/sim/staging/lines.ts';
 
-/** `- ` begins a line that only `before` has, and `+ ` one that only the run has. Titles and marks change no run. */
+/** `- ` begins a line that only `before` has, and `+ ` one that only the run has. Titles, labels and marks change no run. */
 export function lineChanges({ scenario, protocol }: Simulation, before: Scenario): readonly string[] {
   const linesOf = (one: Scenario) =>
     printSettings(
-      { ...without(without(one, 'origin'), 'plot'), title: '', notes: '', names: {}, marks: [] },
+      { ...without(without(without(one, 'origin'), 'plot'), 'labels'), title: '', notes: '', names: {}, marks: [] },
       protocol,
     ).split('\n');
   const added = linesOf(scenario);

@@ -8,6 +8,7 @@ import type { Fault, ProcessOrAll } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { startingAt } from '../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../core/sim/staging/written.ts';
+import { withLabels } from '../message-labels.ts';
 import { type NamedRun, withNames } from '../names.ts';
 import { type PromptTitle, promptTitles } from '../prompt-titles.ts';
 import { isLasting } from './fault-kinds.ts';
@@ -34,7 +35,7 @@ export function faultLabels(
     (fault.kind === 'trigger' && promptTitle(fault.process, timerOf(fault))) ||
     withNames(
       { protocol, scenario },
-      fault.staged ? stagedLabel(fault, fault.staged, protocol, describe) : describe(fault),
+      fault.staged ? stagedLabel(fault, fault.staged, withLabels(protocol, scenario), describe) : describe(fault),
     );
 }
 

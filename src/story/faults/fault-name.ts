@@ -12,7 +12,7 @@ import { without } from '../../core/sim/staging/lines.ts';
 import { hasBegun, hitsMany } from '../../core/sim/staging/written.ts';
 import { withNames } from '../names.ts';
 import { isAction } from '../origin.ts';
-import { messageOf, timerWords } from '../path/message-words.ts';
+import { labelOfMessage, timerWords } from '../path/message-words.ts';
 import { faultLabels } from './fault-label.ts';
 
 /** More faults or processes are not listed. */
@@ -56,7 +56,7 @@ function ownName(run: Simulation, fault: Fault): string | undefined {
   if (fault.kind === 'trigger') return strings.firesEarly(timerWords(run, fault.timer), fault.process);
   const send = 'message' in fault && !hitsMany(fault) ? findSend(run.trace, fault.message) : undefined;
   if (send === undefined) return undefined;
-  const message = String(messageOf(run, send));
+  const message = String(labelOfMessage(run, send));
   if (fault.kind === 'delay') return strings.isLate(message, lengthText(fault.by));
   return fault.kind === 'duplicate' ? strings.isDuplicated(message) : strings.isDropped(message);
 }

@@ -10,6 +10,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { inWords } from '../../core/sim/define/messages.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { endsOf, sendsOf } from '../find-messages.ts';
+import { messageLabel } from '../message-labels.ts';
 
 export function captionOf({ trace, protocol, scenario }: Simulation, send: EventId): string {
   const past = { scenario, trace: trace.prefix(trace.countAt(trace.at(send))) };
@@ -25,6 +26,13 @@ export function messageOf(run: Simulation, send: EventId): Words {
   const caption = captionOf(run, send);
   // The caption of an empty answer would make a riddle: The message “nothing” is lost.
   return strings.message(caption === 'nothing' ? `${inWords(run.trace.word(send))}: ${caption}` : caption, from, to);
+}
+
+/** Like `messageOf`, for a label beside the picture, so with the message's type if the picture has it. */
+export function labelOfMessage(run: Simulation, send: EventId): Words {
+  if (!run.scenario.labels) return messageOf(run, send);
+  const { from, to } = endsOf(run.trace, send);
+  return strings.message(messageLabel(run.scenario, run.trace.word(send), captionOf(run, send)), from, to);
 }
 
 /** All that get this message, if it is a broadcast. */

@@ -9,6 +9,7 @@ export const singleLetterKeys = 'Single-letter keys';
 export const close = 'Close';
 export const exportNotLoaded = 'The export could not be loaded: check the connection and try again';
 export const whatIf = 'What if…';
+export const messageTypes = 'Label messages by their types';
 export const linkCopied = 'Link copied';
 
 /** In the order of the list of keys. */
@@ -56,6 +57,7 @@ export const TITLES: Readonly<Record<string, string>> = {
   'many-runs': 'Many runs',
   cast: 'Add or remove processes',
   inspect: 'Inspect the state, claims, events and rules',
+  'message-types': 'Label messages by their types, or in plain words',
   'fault-map': 'Show the fault map',
   plot: 'Plot many runs',
   explore: 'Find a failure',

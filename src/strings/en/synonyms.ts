@@ -15,6 +15,7 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   'pan-left': 'scroll move',
   'pan-right': 'scroll move',
   spacing: 'sequence diagram space-time labels captions linear axis',
+  'message-types': 'message types, message names, paper’s names, RPC names, real names, textbook terms',
   'zoom-in': 'magnify larger',
   'zoom-out': 'smaller overview',
   fit: 'zoom all overview fit',

@@ -5,6 +5,7 @@ import { timeText } from '../../core/base/words.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { withLabels } from '../../story/message-labels.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
 import styles from './claims-panel.module.css';
@@ -25,7 +26,7 @@ export function ClaimEvents({ events, trace, protocol, scenario, onSelectEvent }
         <li key={id}>
           <button type="button" className={`${controls.button} ${styles.event}`} onClick={() => onSelectEvent(id)}>
             {strings.show} <span className={controls.small}>{timeText(trace.at(id))}</span>:{' '}
-            {withNames({ protocol, scenario }, eventSentence(trace, id, protocol))}
+            {withNames({ protocol, scenario }, eventSentence(trace, id, withLabels(protocol, scenario)))}
           </button>
         </li>
       ))}

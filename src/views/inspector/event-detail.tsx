@@ -9,6 +9,7 @@ import { type ClockKind, clockText, eventsKnown, readClock } from '../../core/mo
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { placeText } from '../../draw/timeline/axes/scale.ts';
+import { withLabels } from '../../story/message-labels.ts';
 import { namedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
 import { Table } from '../ui/table.tsx';
@@ -192,7 +193,8 @@ function Compared({ trace, protocol, scenario, event, other, onSelectEvent }: Ev
             {path.map(({ send, receive }) => (
               <li key={receive}>
                 <button type="button" className={styles.link} onClick={() => onSelectEvent(receive)}>
-                  {trace.address(receive)} {abridged(protocol.caption(trace.word(send), trace.extra(send) as Json))}
+                  {trace.address(receive)}{' '}
+                  {abridged(withLabels(protocol, scenario).caption(trace.word(send), trace.extra(send) as Json))}
                 </button>{' '}
                 <span className={controls.small}>
                   {placeText(trace, trace.at(send))} → {placeText(trace, trace.at(receive))}

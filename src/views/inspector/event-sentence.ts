@@ -13,6 +13,7 @@ import { promptNamed } from '../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
+import { withLabels } from '../../story/message-labels.ts';
 import { namedRun, withNames } from '../../story/names.ts';
 import type { NamedRun } from '../../story/user-texts.ts';
 import { transportSentence } from './transport-sentence.ts';
@@ -52,11 +53,11 @@ export function wholeSentence(
   trace: Trace,
   id: EventId,
   protocol: Speaker,
-  scenario?: Pick<Scenario, 'faults'>,
+  scenario?: Pick<Scenario, 'faults' | 'labels'>,
 ): string {
   const event = trace.event(id);
   if (event.kind === 'step' && isTransportStep(trace, id)) return transportSentence(event);
-  const sentence = protocol.sentence(event) ?? genericSentence(event, trace, protocol, scenario);
+  const sentence = protocol.sentence(event) ?? genericSentence(event, trace, withLabels(protocol, scenario), scenario);
   const words = scenario && strokeWords({ trace, scenario }, id);
   return words ? `“${words}”: ${sentence}` : sentence;
 }

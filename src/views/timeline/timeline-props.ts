@@ -38,7 +38,7 @@ export interface TimelineProps extends Partial<Intents> {
   readonly protocol: Narrator &
     Pick<ProtocolDefinition, 'situations' | 'prompts' | 'stepLabels' | 'accidents' | 'cut' | 'periods' | 'band'>;
   readonly scenario: Pick<Scenario, 'duration' | 'faults' | 'processes' | 'clients'> &
-    Partial<Pick<Scenario, 'model' | 'names'>>;
+    Partial<Pick<Scenario, 'model' | 'names' | 'labels'>>;
   /** The faults that the lanes are arranged for. They must stay the same under edits. Defaults to none. */
   readonly preparedFaults?: readonly Fault[] | undefined;
   /** Initial roles, for processes that never report a role in the trace. */

@@ -6,15 +6,19 @@ import { session } from '../session/session.ts';
 import { workOf } from './edited.ts';
 
 /**
- * Returns to `original`, with the marks that were made since. The edits stay in their record. `own`: the lineage of
+ * Returns to `original`, with the marks and labels that were chosen since. The edits stay in their record. `own`: the lineage of
  * the original, if the edits went to a copy.
  */
 export function startOver(original: Simulation, own?: Lineage): void {
-  const { marks } = session.getState().simulation.scenario;
+  const { marks, labels } = session.getState().simulation.scenario;
   const restored =
-    marks === original.scenario.marks
+    marks === original.scenario.marks && labels === original.scenario.labels
       ? original
-      : rewind(original, { ...without(original.scenario, 'marks'), ...(marks && { marks }) })[0];
+      : rewind(original, {
+          ...without(without(original.scenario, 'marks'), 'labels'),
+          ...(marks && { marks }),
+          ...(labels && { labels }),
+        })[0];
   const lineage = own ?? newLineage();
   if (restored === original && own === undefined) workOf(lineage).scenario = original.scenario;
   session.revise(restored, undoMyChanges, { lineage, isReplaced: true });

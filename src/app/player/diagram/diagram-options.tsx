@@ -7,6 +7,7 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { needsRows, type Switches } from '../../../draw/diagram/space-time/choices.ts';
 import { phaseReaderOf } from '../../../draw/diagram/space-time/read-phases.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
+import { withLabels } from '../../../story/message-labels.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
@@ -107,7 +108,7 @@ function messageChecks(run: Simulation): readonly Check[] {
   const kinds = [...types].map(
     (type): Check => ({
       id: type,
-      title: protocol.messages.find((one) => one.type === type)?.title ?? type,
+      title: withLabels(protocol, run.scenario).messages.find((one) => one.type === type)?.title ?? type,
       isOn: !omitted.some(({ text }) => text === type),
       set: (isOn) =>
         replaceMarks(

@@ -9,8 +9,9 @@ import { payloadOf } from '../../../core/model/trace/payload.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { endsOf } from '../../../story/find-messages.ts';
+import { withLabels } from '../../../story/message-labels.ts';
 import { withNames } from '../../../story/names.ts';
-import { messageOf } from '../../../story/path/message-words.ts';
+import { labelOfMessage } from '../../../story/path/message-words.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
@@ -34,7 +35,7 @@ const USUAL_DELAY_MS = 100;
 export function MessageRow({ message }: { readonly message: string }) {
   const run = useSimulation();
   const sent = sentOf(run.trace, message);
-  const subject = sent && withNames(run, String(messageOf(run, sent.send)));
+  const subject = sent && withNames(run, String(labelOfMessage(run, sent.send)));
   const offers = useOffers((point) => (sent ? usualOffers(point, sent) : []));
   const actions = sent?.from === sent?.to ? offers.map((one) => ({ ...one, obstacle: strings.usesNoLink })) : offers;
   return <ActionRow actions={actions} subject={subject} words={[[], [], [], [strings.cut, strings.heal]]} />;
@@ -44,7 +45,7 @@ export function MessageRow({ message }: { readonly message: string }) {
 export function MessagePanel({ target }: { readonly target: Extract<Target, { readonly kind: 'message' }> }) {
   const { message } = target;
   const named = useNames();
-  const { trace, protocol } = useSimulation();
+  const { trace, protocol, scenario } = useSimulation();
   const sent = sentOf(trace, message);
   if (sent === undefined) return <h2>{strings.isNotSentInThis(message)}</h2>;
   const { send, from, to } = sent;
@@ -54,7 +55,10 @@ export function MessagePanel({ target }: { readonly target: Extract<Target, { re
     <>
       <h2>
         {named(from)} → {named(to)}
-        <span className={menu.state}> · {named(abridged(protocol.caption(trace.word(send), payload)))}</span>
+        <span className={menu.state}>
+          {' '}
+          · {named(abridged(withLabels(protocol, scenario).caption(trace.word(send), payload)))}
+        </span>
       </h2>
       <MessageFields address={message} type={trace.word(send)} payload={payload ?? null} />
       {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/commands.ts';
 import { fitsInLink } from '../../../core/scenario/link/link.ts';
+import { switchLabels } from '../../../store/name-edits.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
@@ -36,6 +37,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'copy-link', group: 'edit', run: copyLink },
   { id: 'fault-map', group: 'edit', run: () => showView('map') },
   { id: 'plot', group: 'edit', run: () => showView('plot') },
+  { id: 'message-types', group: 'edit', run: () => switchLabels(session, strings.messageTypes) },
   { id: 'theme', group: 'view', run: switchTheme },
   { id: 'gallery', group: 'view', run: () => location.assign('#/topics') },
   { id: 'manual', group: 'view', run: () => location.assign('#/manual') },

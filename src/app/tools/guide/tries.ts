@@ -59,8 +59,10 @@ export function isAsWritten(scenario: Scenario, tries: readonly Try[]): boolean 
 
 /** A try of a gallery run replaces the one before it, so that its outcome is true. The learner's own edits stay. */
 export function scenarioAfter(scenario: Scenario, pressed: Try, tries: readonly Try[]): Scenario {
-  const { marks } = scenario;
-  return isAsWritten(scenario, tries) ? { ...pressed.after, ...(marks && { marks }) } : applyChange(scenario, pressed);
+  const { marks, labels } = scenario;
+  return isAsWritten(scenario, tries)
+    ? { ...pressed.after, ...(marks && { marks }), ...(labels && { labels }) }
+    : applyChange(scenario, pressed);
 }
 
 /** One message in five. */

@@ -1,12 +1,15 @@
-/** The menu of the strip: the ends of the run, speed, zoom and the system model. */
+/** The menu of the strip: the ends of the run, speed, zoom, labels and the system model. */
 
 import { ChevronFirst, ChevronLast, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';
+import { messageTypes } from '#strings/commands.ts';
 import * as strings from '#strings/workbench.ts';
+import { switchLabels } from '../../../store/name-edits.ts';
 import { isCatchingUp } from '../../../store/session/state.ts';
 import { SPEEDS } from '../../../store/speeds.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button, IconButton } from '../../base/controls/button.tsx';
+import { Checkbox } from '../../base/controls/checkbox.tsx';
 import menu from '../../base/controls/menu.module.css';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
 import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
@@ -34,7 +37,7 @@ export function RunSettings({ opener, onClose }: MenuProps) {
         >
           <Steps />
           <Speed />
-
+          <MessageTypes />
           <ModelMenu />
         </Popover.Content>
       </Popover.Portal>
@@ -87,6 +90,15 @@ function Speed() {
       <span className={`${controls.value} ${styles.speedText}`}>{text}</span>
       <Zoom />
     </div>
+  );
+}
+
+function MessageTypes() {
+  const isOn = useSession(({ simulation }) => simulation.scenario.labels !== undefined);
+  return (
+    <Checkbox className={controls.row} checked={isOn} onChange={() => switchLabels(session, messageTypes)}>
+      {messageTypes}
+    </Checkbox>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The run as files for other tools. */
+
 import * as strings from '#strings/export.ts';
 import { toJson } from '../../../core/scenario/json/to-json.ts';
 import { scenarioFields } from '../../../core/scenario/plain-scenario.ts';
@@ -8,6 +9,7 @@ import { diagramChoices } from '../../../draw/diagram/space-time/choices.ts';
 import { toPerfetto } from '../../../interop/exports/to-perfetto.ts';
 import { mermaidFile } from '../../../media/mermaid-file.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
+import { withLabels } from '../../../story/message-labels.ts';
 import { runTitle } from '../../../story/title.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { save } from '../../base/browser/download.ts';
@@ -41,7 +43,7 @@ export const DATA_FILES: readonly DataFile[] = [
     title: strings.runForPerfettoOrChrome,
     name: 'perfetto.json',
     write: ({ trace, protocol, scenario }) =>
-      toPerfetto(trace, protocol, runTitle(scenario, protocol), scenario.duration),
+      toPerfetto(trace, withLabels(protocol, scenario), runTitle(scenario, protocol), scenario.duration),
   },
 ];
 

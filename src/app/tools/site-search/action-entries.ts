@@ -35,6 +35,13 @@ const SHARE_TABS: readonly (readonly [tab: ShareTab, title: string])[] = [
   ['handout', strings.printAHandout],
 ];
 
+/** By command id. */
+const ALIASES: Readonly<Record<string, readonly string[]>> = {
+  gallery: [lessons, 'gallery'],
+  'side-by-side': [whatIf],
+  'message-types': COMMAND_WORDS['message-types']?.split(', ') ?? [],
+};
+
 const GLOMERS_WORDS = 'Maelstrom, Fly.io challenges, tape, wasm, WebAssembly';
 
 /** A command's entry has the command's id. */
@@ -44,7 +51,7 @@ export function actionEntries({ runCommand, share }: Actions): readonly Entry[] 
       .filter(([id]) => id !== 'palette')
       .map(([id, title]) => ({
         ...action(id, title, () => runCommand(id)),
-        aliases: id === 'gallery' ? [lessons, id] : id === 'side-by-side' ? [whatIf] : [],
+        aliases: own(ALIASES, id) ?? [],
       })),
     ...SHARE_TABS.map(([tab, title]) => ({
       ...action(`share-${tab}`, title, () => share(tab)),

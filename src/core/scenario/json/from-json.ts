@@ -68,6 +68,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     notes: json.notes ?? '',
     ...(json.origin !== undefined && json.title ? { origin: json.origin } : {}),
     ...(Object.keys(names).length === 0 ? {} : { names }),
+    ...(json.labels && { labels: json.labels }),
     network,
     model,
     options,

@@ -183,6 +183,7 @@ const scenarioEntries = {
   notes: v.exactOptional(text(0, MAX_NOTES_LENGTH)),
   origin: v.exactOptional(text(1, MAX_TITLE_LENGTH)),
   names: v.exactOptional(byName),
+  labels: v.exactOptional(v.literal('types', 'can only be "types"')),
   network: v.exactOptional(network),
   model: v.exactOptional(model),
   options: v.exactOptional(byName),
@@ -245,12 +246,12 @@ function oneOf<const Choices extends readonly string[]>(choices: Choices) {
 /** The message for a missing key, an unknown key, or a value that is not an object. */
 function keyMessage(known: readonly string[]) {
   return ({ expected, input }: v.StrictObjectIssue): string => {
-    // The lab writes `origin` itself.
+    // The lab writes `origin` and `labels` itself.
     if (expected === 'never')
       return unknownWord(
         input,
         'no key here',
-        known.filter((key) => key !== 'origin'),
+        known.filter((key) => key !== 'origin' && key !== 'labels'),
       );
     return expected === 'Object' ? 'is no object' : 'is missing';
   };

@@ -29,6 +29,7 @@ export function toJson(scenario: Scenario, protocol: ProtocolDefinition): Scenar
     notes: clipped(scenario.notes, MAX_NOTES_LENGTH),
     origin: scenario.title === '' ? undefined : scenario.origin,
     names: namesJson(scenario),
+    labels: scenario.labels,
     network: differing(networkJson(scenario), networkJson(DEFAULTS)),
     model: differing(modelJson(scenario), modelJson(DEFAULTS)),
     options: optionsJson(scenario, protocol),

@@ -27,7 +27,7 @@ const BEFORE_KIND = `(?:drop|delay|duplicate) (?:the )?(?:all|every|${ORDINAL})|
 const NEXT_CONDITION = `(?<=; ?)when |when "\\d+"[,:]? (?:${FAULT_KINDS.join('|')}|every|c\\d+)\\b`;
 /** Where another statement begins, in lines that were joined by semicolons or into a paragraph. Some statements are also plain words. */
 const NEXT_STATEMENT = new RegExp(
-  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'mark', 'vary', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'rule', 'goal', 'origin', 'mark', 'plot', 'vary'].includes(one)).join('|')}) |${NEXT_CONDITION}|(?:goal|origin) "|mark \\w+ at ?=|plot (?:measure|seeds) ?=|(?<=; ?)vary |(?:name|rule(?: \\w+)?) [\\w-]+ ")`,
+  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'mark', 'vary', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'labels', 'rule', 'goal', 'origin', 'mark', 'plot', 'vary'].includes(one)).join('|')}) |${NEXT_CONDITION}|(?:goal|origin) "|labels types\\b|mark \\w+ at ?=|plot (?:measure|seeds) ?=|(?<=; ?)vary |(?:name|rule(?: \\w+)?) [\\w-]+ ")`,
   'i',
 );
 /** A mark that was wrapped inside its quotes. */

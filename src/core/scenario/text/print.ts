@@ -41,6 +41,7 @@ function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
       json[key] === undefined ? [] : [`${key} ${JSON.stringify(json[key])}`],
     ),
     ...Object.entries(json.names ?? {}).map(([process, name]) => `name ${process} ${JSON.stringify(name)}`),
+    ...line('labels', json.labels ? [json.labels] : []),
     ...line('network', pairs(json.network, NETWORK_FIELDS)),
     ...line('model', pairs(json.model, MODEL_FIELDS)),
     ...line('set', optionPairs(json.options, protocol)),

@@ -32,6 +32,7 @@ export const STATEMENTS = [
   'notes',
   'origin',
   'name',
+  'labels',
   'network',
   'model',
   'set',
@@ -109,6 +110,8 @@ function readStatement(
       return readNamedText(statement, words, draft, line);
     case 'rule':
       return readNamedText(statement, withLineKey(words), draft, line);
+    case 'labels':
+      return put(draft, ['labels'], words.join(' '), line);
     case 'network':
       return putPairs(words, NETWORK_FIELDS, 'no setting of the network', ['network'], draft, line);
     case 'model':

@@ -4,6 +4,7 @@ import { own } from '../../../core/base/own.ts';
 import { payloadOf } from '../../../core/model/trace/payload.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import { withLabels } from '../../../story/message-labels.ts';
 import { withNames } from '../../../story/names.ts';
 import { DATA_HUES } from '../../colors.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
@@ -24,7 +25,7 @@ export function messageWords(run: Simulation, { isBlank }: DiagramChoices): (sen
   const name = roles.map((id) => epochOf(trace.extra(id) as Detail)?.name).find(Boolean) ?? ''; // of a `role` step
   return (send) => {
     const type = trace.word(send);
-    if (isBlank) return protocol.messages.find((one) => one.type === type)?.title ?? type;
+    if (isBlank) return withLabels(protocol, run.scenario).messages.find((one) => one.type === type)?.title ?? type;
     const words = wordsOfMessage(run, run, send);
     const carried: Detail[string] | undefined = own(Object(payloadOf(trace, send)), name);
     const epoch = carried === undefined ? undefined : epochOf({ [name]: carried });

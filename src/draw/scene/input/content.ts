@@ -5,8 +5,10 @@ import { own } from '../../../core/base/own.ts';
 import { abridged, lengthText, oneLine } from '../../../core/base/words.ts';
 import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { Card, Cell, CellStyle, Layout, Pointer, Row, Scene, Span, Text } from '../../../core/scene/scene.ts';
+import type { XyChart } from '../../../core/scene/xy-chart.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
+import { messageLabel } from '../../../story/message-labels.ts';
 import { ownWords } from '../../../story/moments/labels.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
 import { originOf } from '../../../story/origin.ts';
@@ -107,7 +109,9 @@ export function contentOf(
         ...(protocol.scene?.(world, { scenario, trace: past }) ?? defaultScene(protocol, world, past)),
         plots: undefined,
       }
-    : wanted;
+    : scenario.labels && wanted.plots
+      ? { ...wanted, plots: wanted.plots.map((chart) => withTypes(chart, { scenario, trace })) }
+      : wanted;
   const { layout = 'ring', cards = {}, groups = [], pointers = [], caption } = scene;
   const given = Object.entries(cards).flatMap(([id, { name }]) => (name ? [[id, name]] : []));
   const names = { ...Object.fromEntries(given), ...scenario.names };
@@ -204,4 +208,14 @@ export function hasChanged(old: RowContent, row: RowContent): boolean {
     return JSON.stringify({ ...one, label: '', cells });
   };
   return row.kind !== 'level' && held(old) !== held(row);
+}
+
+/** A chart writes its own words on messages. */
+function withTypes(chart: XyChart, { scenario, trace }: Omit<Run, 'protocol'>): XyChart {
+  const marks = chart.marks.map((one) =>
+    one.send !== undefined && one.label
+      ? { ...one, label: messageLabel(scenario, trace.word(one.send), one.label) }
+      : one,
+  );
+  return { ...chart, marks };
 }

@@ -5,6 +5,7 @@ import type { Address, ProcessId, TrueTime } from '../../../core/model/scenario.
 import { payloadOf } from '../../../core/model/trace/payload.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
+import { messageLabel } from '../../../story/message-labels.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
 import { isNotable, isRoutine } from '../../../story/notable.ts';
 import { type Hue, TONE_HUES } from '../../colors.ts';
@@ -23,6 +24,8 @@ export interface Message {
   readonly words: string;
   /** For a held message whose words do not fit. */
   readonly shortWords?: string;
+  /** With `labels types`, its type: the label where the data do not fit beside it. */
+  readonly bareType?: string | undefined;
   readonly hue: Hue;
   readonly isReply: boolean;
   readonly isRoutine: boolean;
@@ -40,9 +43,9 @@ const LONGEST_WORDS = 24;
 const MAX_LOOKBACK = 600;
 
 export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedRun, send: EventId): string {
-  const caption =
-    protocol.sceneCaption?.(send, { scenario, trace }) ?? protocol.caption(trace.word(send), payloadOf(trace, send));
-  return abridged(withNames(named, oneLine(abridged(caption))), LONGEST_WORDS);
+  const type = trace.word(send);
+  const caption = protocol.sceneCaption?.(send, { scenario, trace }) ?? protocol.caption(type, payloadOf(trace, send));
+  return messageLabel(scenario, type, abridged(withNames(named, oneLine(abridged(caption))), LONGEST_WORDS));
 }
 
 /** The words of a message that is moved by hand. */
@@ -61,7 +64,10 @@ export function messageUnderWay(
   const isRoutine = message.isRoutine && waitsAt !== 'link';
   const blockedAt =
     loss && areSeparated(run.scenario.faults, message.from, message.to, sentAt) ? loss.endsAt : undefined;
-  const held = waitsAt === 'link' && { words: wordsOfHeld(run, named, send), shortWords: message.words };
+  const held = waitsAt === 'link' && {
+    words: wordsOfHeld(run, named, send),
+    shortWords: message.bareType ?? message.words,
+  };
   return { ...message, ...held, isRoutine, blockedAt, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
 }
 
@@ -89,6 +95,7 @@ function sent(run: Run, named: NamedRun, send: EventId) {
     to: trace.lanes[trace.to(send)] ?? '',
     type,
     words: wordsOfMessage(run, named, send),
+    bareType: run.scenario.labels && type,
     hue: TONE_HUES[kind?.tone ?? 'neutral'],
     isReply: kind?.direction === 'reply',
     isRoutine: isRoutine(run, send),

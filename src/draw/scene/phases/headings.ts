@@ -11,7 +11,7 @@ import { horizontal } from '../../track.ts';
 import { drawArrow } from '../elements/arrow.ts';
 import type { Band } from './bands.ts';
 import { bold, type Column, type Grid, plain } from './layout.ts';
-import { mayShowBand, type Story } from './story.ts';
+import { mayShowBand, type Story, titleOf } from './story.ts';
 
 export function drawBands(story: Story, { columns }: Grid): readonly Shape[] {
   const { current, bands } = story;
@@ -92,7 +92,7 @@ function drawTitle(story: Story, { index, box, folded }: Column, { em, columns }
   const disc =
     !story.hasParts && band.arrows.length > 0 && story.first === 0 && columns[index]?.index === index ? 1.9 * em : 0;
   const font = bold(1.1 * em);
-  const name = story.say(band.title);
+  const name = titleOf(story, story.bands[index] ?? { ...band, arrows: [] });
   const title = fitted(folded.length > 0 ? strings.repeated(name, folded.length + 1) : name, font, box.width - disc);
   const x = centreOf(box).x - (textWidth(title, font) + disc) / 2;
   const at = { x: x + 0.75 * em, y: box.y + 1.3 * em };

@@ -8,7 +8,7 @@ import { type Font, textFloor, textWidth, wordsOf } from '../../text.ts';
 import type { Band, Stop } from './bands.ts';
 import { BRIEF_BANDS } from './essentials.ts';
 import { type Place, spaceStops } from './spacing.ts';
-import { countingStop, type LaneTally, type Story, tallyIn } from './story.ts';
+import { countingStop, type LaneTally, type Story, tallyIn, titleOf } from './story.ts';
 import { foldedInto, mostBands, windowOf } from './window.ts';
 
 export interface Grid {
@@ -186,7 +186,7 @@ function shownTally(story: Story, index: number): LaneTally | undefined {
 
 function measureBand(story: Story, band: Band, tally: LaneTally | undefined, isNarrow: boolean): BandSize {
   const { say, hasParts, isBrief, notes } = story;
-  const { index, title, arrows, stops } = band;
+  const { index, arrows, stops } = band;
   const widths = new Map(
     stops.map((stop) => {
       const counting =
@@ -202,7 +202,7 @@ function measureBand(story: Story, band: Band, tally: LaneTally | undefined, isN
   const says = [...new Set(arrows.map((arrow) => arrow.says))].map((text) => `“${say(text)}”`);
   // A single quoted message may wrap onto two lines.
   const words = Math.max(0, ...says.map((text) => (says.length > 1 ? ems(text, plain) : twoLinesWidth(text))));
-  const heading = Math.max(1.1 * ems(say(title)) + (arrows.length > 0 && !hasParts ? 2.8 : 1.2), words + 0.9);
+  const heading = Math.max(1.1 * ems(titleOf(story, band)) + (arrows.length > 0 && !hasParts ? 2.8 : 1.2), words + 0.9);
   const way = isNarrow ? 1.8 : arrows.length > 6 ? 4 : 2.6;
   return { index, way, stops, widthAt, width: Math.max(heading, spaceStops(stops, widthAt, way).width) };
 }

@@ -200,3 +200,9 @@ export function tallyIn(story: Story, bands: readonly Band[], index: number): La
   }
   return undefined;
 }
+
+/** With `labels types`, the types of its messages. */
+export function titleOf({ input, say }: Story, { title, arrows }: Band): string {
+  const types = input.run.scenario.labels ? arrows.map(({ send }) => send.type) : [];
+  return [...new Set(types)].join(', ') || say(title);
+}

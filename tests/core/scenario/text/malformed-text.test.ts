@@ -43,7 +43,7 @@ describe('a text that cannot be read', () => {
     // Statements
     [
       'raft\nnetwrk loss=1%',
-      'line 2: "netwrk" is nothing a line can begin with (title, notes, name, network, model, set, initial, break, rule, goal, mark, plot, vary, @time, when); did you mean "network"?',
+      'line 2: "netwrk" is nothing a line can begin with (title, notes, name, labels, network, model, set, initial, break, rule, goal, mark, plot, vary, @time, when); did you mean "network"?',
     ],
     ['raft\ntitle Old x=1', 'line 2: title is followed by one text in straight quotes: title "…"'],
     ['raft\ntitle "Old', 'line 2: the quote in "\\"Old" is never closed'],
