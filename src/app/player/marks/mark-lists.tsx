@@ -5,16 +5,16 @@ import * as strings from '#strings/marks.ts';
 import type { Mark } from '../../../core/model/mark.ts';
 import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
-import { mistakeIn } from '../../../story/marks/mark-warnings.ts';
 import { lostMarks } from '../../../story/marks/placed-marks.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
-import { InputWarning } from '../../../views/ui/input-warning.tsx';
+import { extra } from '../../../views/ui/lazy.tsx';
 import { Button, IconButton } from '../../base/controls/button.tsx';
 import { moveMark, replaceMark } from './mark-actions.ts';
 import { KIND_TITLES, targetTitle } from './mark-words.ts';
 import styles from './marks.module.css';
 import { WordsField } from './words-field.tsx';
+
+const Mistake = extra(async () => (await import('./mistake.tsx')).Mistake);
 
 interface ListProps {
   readonly run: Simulation;
@@ -67,10 +67,6 @@ export function LostMarks({ run, moment }: ListProps) {
       })}
     </section>
   );
-}
-
-function Mistake({ mark, run }: { readonly mark: Mark; readonly run: Simulation }) {
-  return <InputWarning text={useTask([mark, run], mistakeIn).last?.value} />;
 }
 
 function DeleteButton({ mark, what }: { readonly mark: Mark; readonly what: string }) {
