@@ -11,7 +11,7 @@ import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import type { ProcessEffect } from '../../core/sim/engine/carry-out.ts';
 import { initialStorage } from '../../core/sim/engine/process-record.ts';
 import { Requests } from '../../core/sim/engine/requests.ts';
-import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
+import { optionsByProcess, resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import { timerName } from '../../core/sim/engine/timers.ts';
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
 import { machineFor, promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
@@ -353,7 +353,7 @@ export class Processes {
   private inputOf(lane: number, stable: unknown, incarnation: number): ProcessInput {
     const { scenario, protocol } = this;
     const id = this.idOf(lane);
-    const { processes, clients, seed, processOptions, flaws, network } = scenario;
+    const { processes, clients, seed, flaws, network } = scenario;
     const options = resolveOptions(protocol, scenario, id);
     const delayBound = network.delay[1];
     const rules = changesIn(scenario, protocol, id);
@@ -363,7 +363,7 @@ export class Processes {
       clients,
       seed,
       options,
-      processOptions,
+      optionsByProcess: optionsByProcess(protocol, scenario),
       flaws,
       rules,
       stable,

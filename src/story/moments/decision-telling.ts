@@ -184,8 +184,8 @@ export function tellDifference(run: Simulation, event: EventId): Words | undefin
 }
 
 function differenceText(decision: Decision): Words {
-  const { rule, result } = decision;
-  if (rule.is === 'true') return strings.isLeftOut(rule.says);
+  const { rule, result, change } = decision;
+  if (rule.is === 'true') return (change === 'false' ? strings.isLeftOut : strings.doesNotApply)(rule.says);
   const reason = rule.gives === 'condition' && reasonOf({ ...decision, expression: versionOf(rule).expression });
   if (reason) return result ? strings.saysYes(rule.id, reason) : strings.saysNo(rule.id, reason);
   return strings.gives(rule.id, printValue(result, rule.gives), printValue(originalResult(decision), rule.gives));

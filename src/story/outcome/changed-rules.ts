@@ -9,6 +9,7 @@ import { withOriginalRules } from '../../core/sim/changes/rule-changes.ts';
 import { changedRuleIds } from '../../core/sim/changes/rule-lines.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { changedMeasures } from '../effects/changes.ts';
 import { changedWaits, countIn, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import { extraRun } from '../extra-run.ts';
@@ -61,6 +62,8 @@ export function* lossBeside(run: Simulation, other: Simulation | undefined): Pie
 function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean {
   const failed = countIn(entry, later ? ['refused', 'abandoned', 'waiting'] : ['refused', 'abandoned']);
   const peer = peerOf(entry, other);
+  // A request whose condition never came true was not sent, so the other run does not show that it would be done.
+  if (!peer && other.run.scenario.workload.some(isUnresolved)) return false;
   const usual = countIn(peer, ['refused', 'abandoned', 'waiting']);
   const [done = 0, usuallyDone = 0] = [entry, peer].map((one) => countIn(one, ['done']));
   if (entry.work.isOngoing || !peer) return failed > 2 * usual || (failed > 0 && 2 * done < usuallyDone);

@@ -12,6 +12,7 @@ export const titleDiffers = (process: string) => `Changed rule at ${process}`;
 export const crashes = (process: string) => say`${process} crashes.`;
 export const restarts = (process: string) => say`${process} restarts.`;
 export const usesFlaw = (flaw: string) => say`This step uses the flaw “${flaw}”.`;
+export const doesNotApply = (rule: string) => say`After the change, this rule does not apply here: “${rule}”`;
 export const isLeftOut = (rule: string) => say`This rule is left out: “${rule}”`;
 
 export const saysYes = (rule: string, reason: string) =>

@@ -10,6 +10,7 @@ import { catalog } from '../../../src/protocols/catalog.ts';
 import { setRule } from '../../../src/store/rule-edits.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { nextUse } from '../../../src/story/next-use.ts';
+import { lossBeside, originalRun } from '../../../src/story/outcome/changed-rules.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { printed, scenarioOf } from '../../laws/run.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
@@ -19,6 +20,14 @@ const ELECTION =
   'raft processes=3 duration=100ms\ninitial S1 term=2 log=1,1,1,1\ninitial S2 log=1,2\ninitial S3 log=1,2\n@1ms trigger S1 timer=electionTimeout';
 const raft = catalog('raft');
 const runOf = (text) => runToEnd(scenarioOf(text).scenario, scenarioOf(text).protocol);
+
+it('a request that the original rules never send does not count as their success', () => {
+  const waits = 'when "step role role=leader on S1" C1 read x';
+  const run = runOf(`${ELECTION.replace('100ms', '1s')}\n${waits}\n@5ms isolate C1\nset maxTries=1\n${LENGTHS}`);
+  const original = atOnce(originalRun(run));
+  expect([run, original].map(({ trace }) => trace.operations.length)).toEqual([1, 0]);
+  expect(atOnce(lossBeside(run, original))?.kind).not.toBe('work');
+});
 
 describe('a rule line', () => {
   it.each([

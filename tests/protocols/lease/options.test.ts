@@ -75,6 +75,14 @@ describe('a client’s own time to live', () => {
     expect(outcomeOf(run)).toMatchObject({ result: 'allowed' });
   });
 
+  it('keeps the promise if the other client waits for the holder’s length', () => {
+    const run = runText(
+      `${OWN}\nset expiry=clients\nrule S2 may-take-over "holder = none or unchangedFor > holderTtl"`,
+    );
+    expect(grants(run)).toEqual(['S1 1']);
+    expect(run.verdicts.find(({ claim }) => claim === 'one-believer').holds).toBe(true);
+  });
+
   it('is safe there if the client renews often enough', () => {
     expect(grants(runText(`${OWN}\nset expiry=clients\nset S1 renewEvery=400ms`))).toEqual(['S1 1']);
   });

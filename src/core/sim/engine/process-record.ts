@@ -12,7 +12,7 @@ import type { ClockReading, Machine, ProcessEvent, ProcessInput, Snapshot } from
 import type { ProcessStatus } from '../world.ts';
 import { type Clock, TRUE_CLOCK } from './clock.ts';
 import { NEW_PROCESS } from './lifecycle.ts';
-import { resolveOptions } from './resolve-options.ts';
+import { optionsByProcess, resolveOptions } from './resolve-options.ts';
 import { type Due, TimerQueue } from './timer-queue.ts';
 import type { LocalTimer } from './timers.ts';
 
@@ -85,7 +85,7 @@ export function inputOf(
     clients: scenario.clients,
     seed: scenario.seed,
     options: resolveOptions(protocol, scenario, id),
-    processOptions: scenario.processOptions,
+    optionsByProcess: optionsByProcess(protocol, scenario),
     flaws: scenario.flaws,
     rules: changesIn(scenario, protocol, id),
     stable,

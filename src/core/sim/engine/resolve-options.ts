@@ -1,6 +1,6 @@
 /** Resolves option values from defaults and scenario settings. */
 
-import { keptIn } from '../../base/memoize.ts';
+import { keptIn, memoize } from '../../base/memoize.ts';
 import type { Options, OptionValue, ProcessId, Scenario } from '../../model/scenario.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { OptionDefinition } from '../protocol/options.ts';
@@ -33,6 +33,19 @@ export function inheritedValue(
   return Math.min(option.max, Math.max(option.min, scaled));
 }
 
+/** Empty if no process has options of its own. */
+export const optionsByProcess = memoize(
+  (
+    protocol: Protocol,
+    scenario: Values & Pick<Scenario, 'processes' | 'clients'>,
+  ): Readonly<Record<ProcessId, Options>> => {
+    const everyone =
+      Object.keys(scenario.processOptions).length === 0 ? [] : [...scenario.processes, ...scenario.clients];
+    return Object.fromEntries(everyone.map((process) => [process, resolveOptions(protocol, scenario, process)]));
+  },
+  (protocol, scenario) => [scenario, protocol],
+);
+
 /** How claims read a scenario's options. */
 export function optionReaders(
   protocol: Protocol,
@@ -40,12 +53,9 @@ export function optionReaders(
 ): Pick<LiveWorld, 'option' | 'optionValues'> {
   const { processes, clients } = scenario;
   const options = resolveOptions(protocol, scenario);
-  const ofProcess = new Map<ProcessId, Options>();
+  const ofProcess = optionsByProcess(protocol, scenario);
   // A claim asks only for its protocol's options, and each of those has a value.
-  const option = (id: string, process = '') =>
-    (process === '' ? options : keptIn(ofProcess, process, () => resolveOptions(protocol, scenario, process)))[
-      id
-    ] as OptionValue;
+  const option = (id: string, process = '') => (ofProcess[process] ?? options)[id] as OptionValue;
   const values = new Map<string, readonly OptionValue[]>();
   const valuesOf = (id: string) => {
     const users = protocol.options.find((one) => one.id === id)?.usedBy?.({ processes, clients, options }) ?? processes;

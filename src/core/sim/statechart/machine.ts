@@ -44,8 +44,8 @@ export interface ProcessInput<OptionValues = Readonly<Record<string, OptionValue
   readonly seed: number;
   /** The value of every option, including defaults and this process's overrides. */
   readonly options: OptionValues;
-  /** The overrides of all processes, for a server that serves each client on that client's terms. */
-  readonly processOptions?: Readonly<Record<ProcessId, Partial<OptionValues>>>;
+  /** The options of every process, for one that must know another's terms. Empty if all have the same. */
+  readonly optionsByProcess?: Readonly<Record<ProcessId, OptionValues>>;
   readonly flaws: readonly string[];
   /** The first argument of each rule. Keep it in the state. */
   readonly rules: RuleChanges;

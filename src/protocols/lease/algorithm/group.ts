@@ -49,13 +49,13 @@ export interface GroupContext extends Terms, Pick<LeaseInput, 'id' | 'rules'> {
 export type GroupOutcome = Reaction<GroupContext>;
 
 export function createGroup(input: LeaseInput<Partial<MemberStorage & { readonly token: number }>>): GroupContext {
-  const { id, processes, options, processOptions = {}, rules, stable, reading } = input;
+  const { id, processes, options, optionsByProcess = {}, rules, stable, reading } = input;
   const [member, opening] = startMember(input, storesOf(processes), stable);
   return {
     part: 'group',
     id,
     options,
-    processOptions,
+    optionsByProcess,
     member,
     opening,
     firstToken: stable?.token ?? 0,

@@ -13,7 +13,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Fetch, type HolderEvent, type Of, send, step, type Write } from './messages.ts';
-import { clientsJudge, type LeaseInput } from './options.ts';
+import { clientsJudge, type LeaseInput, type Terms } from './options.ts';
 import { ifUnchanged, isAvailable, noteVersion, type Watched } from './takeover.ts';
 import { shownToken, updatedValue } from './update.ts';
 
@@ -24,7 +24,7 @@ interface Asked {
   readonly at: ClockReading;
 }
 
-export interface HolderContext extends Pick<LeaseInput, 'id' | 'seed' | 'options' | 'rules'> {
+export interface HolderContext extends Terms, Pick<LeaseInput, 'id' | 'seed' | 'rules'> {
   readonly part: 'holder';
   readonly stores: readonly ProcessId[];
   readonly resource: ProcessId;
@@ -60,13 +60,14 @@ const rule = rulesOver(({ rules }: HolderContext) => rules, {
   validUntil: ['time', 'the end of the lease, as the client has worked it out'],
 });
 
-function createHolder({ id, seed, processes, options, rules }: LeaseInput): HolderContext {
+function createHolder({ id, seed, processes, options, optionsByProcess = {}, rules }: LeaseInput): HolderContext {
   const stores = storesOf(processes);
   return {
     part: 'holder',
     id,
     seed,
     options,
+    optionsByProcess,
     stores,
     resource: resourceOf(processes),
     rules,

@@ -111,11 +111,11 @@ export type LeaseOptions = OptionsOf<typeof options>;
 /** What processes are started with. */
 export type LeaseInput<Stable = unknown> = ProcessInput<LeaseOptions, Stable>;
 
-export type Terms = Pick<LeaseInput, 'options' | 'processOptions'>;
+export type Terms = Pick<LeaseInput, 'options' | 'optionsByProcess'>;
 
-/** How long the store lets this client's lease last. */
-export function ttlOf({ options, processOptions }: Terms, client: ProcessId | null | undefined): number {
-  return processOptions?.[client ?? '']?.ttl ?? options.ttl;
+/** How long this client's leases last. A real client says so in its request, and a real record states it. */
+export function ttlOf({ options, optionsByProcess }: Terms, client: ProcessId | null | undefined): number {
+  return optionsByProcess?.[client ?? '']?.ttl ?? options.ttl;
 }
 
 export function clientsJudge({ options }: { readonly options: { readonly expiry?: unknown } }): boolean {

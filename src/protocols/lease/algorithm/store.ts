@@ -43,13 +43,13 @@ const rule = rulesOver(({ rules }: Lease) => rules, {
  * waiting too long is slow, not wrong.
  */
 export function createStore(input: LeaseInput<Partial<Pick<Lease, 'holder'>>>): StoreContext {
-  const { id, options, processOptions = {}, rules, stable, reading } = input;
+  const { id, options, optionsByProcess = {}, rules, stable, reading } = input;
   const ttl = ttlOf(input, stable?.holder);
   return {
     part: 'store',
     id,
     options,
-    processOptions,
+    optionsByProcess,
     token: 0,
     holder: null,
     request: 0,

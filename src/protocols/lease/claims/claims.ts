@@ -2,13 +2,13 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { lagsTooFar } from '../../../core/check/clock-premise.ts';
+import { versionOf } from '../../../core/rules/rule.ts';
 import {
   broken,
   type Claim,
   type EventId,
   highestOf,
   type LiveWorld,
-  lowestOf,
   type ProcessId,
   type Situation,
   type Step,
@@ -18,6 +18,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
+import { mayTakeOver } from '../algorithm/takeover.ts';
 
 interface Granted {
   readonly client: ProcessId;
@@ -74,8 +75,16 @@ export const DIFFERENT_LENGTHS =
 const NOTHING_PROMISED = undecided(TOO_MUCH_DRIFT);
 const ENDED_EARLY = undecided('The store’s timer was made to run out early: from here on nothing is promised.');
 
+/** A rule that waits for the holder's longer lease keeps the promise. */
 function countDifferently(world: LiveWorld): boolean {
-  return world.option('expiry') === 'clients' && lowestOf(world, 'ttl') < highestOf(world, 'ttl');
+  if (world.option('expiry') !== 'clients') return false;
+  const holderTtl = highestOf(world, 'ttl');
+  const { definition } = mayTakeOver;
+  return playing('holder', world.processes).some((judge) => {
+    const ttl = Number(world.option('ttl', judge));
+    const { evaluate } = versionOf(definition, world.rulesOf(judge)[definition.id]);
+    return ttl < holderTtl && evaluate({ holder: 'another client', unchangedFor: holderTtl, ttl, holderTtl });
+  });
 }
 
 function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {

@@ -70,6 +70,7 @@ export function startMember(
     ...input,
     processes: members,
     clients: [],
+    optionsByProcess: {},
     rules: NO_CHANGES,
     // A new leader appends an entry of its own, to learn what is decided (Raft §8), and counts who still follows it.
     options: { ...defaultsOf(serverOptions), reads: 'read-index', ...options },
