@@ -5,7 +5,7 @@ import * as strings from '#strings/moments.ts';
 import { atTime } from '#strings/work.ts';
 import { asSentence, timeText } from '../core/base/words.ts';
 import type { TrueTime } from '../core/model/scenario.ts';
-import { resolveOptions } from '../core/sim/engine/resolve-options.ts';
+import { optionReaders } from '../core/sim/engine/resolve-options.ts';
 import { monitorMemories, type Simulation } from '../core/sim/engine/simulation.ts';
 import { NO_REASON, type RunFacts, type Verdict } from '../core/sim/protocol/claims.ts';
 import { endsHeld, successOf } from './goal.ts';
@@ -27,10 +27,9 @@ const NOT_PROMISED = /^Nothing is promised|from here on nothing is promised|[Nn]
 export function shownClaims(simulation: Simulation): readonly ShownClaim[] {
   const { protocol, scenario, verdicts, matches } = simulation;
   const memories = monitorMemories(simulation);
-  const options = resolveOptions(protocol, scenario);
   const run: RunFacts = {
     scenario,
-    option: (id) => options[id],
+    option: optionReaders(protocol, scenario).option,
     hasSeen: (id) => matches.some(({ situation }) => situation === id),
   };
   return verdicts.map((verdict, index): ShownClaim => {

@@ -32,7 +32,16 @@ export { countMeasure, harmMeasure, timeMeasure } from './define/measures.ts';
 export { type EventsOf, message } from './define/messages.ts';
 export { type AtArrival, type AtEvent, type AtStep, narration } from './define/narration.ts';
 export { inReach, isCut, tellObstacles, withStatus } from './define/obstacles.ts';
-export { CLIENT_OPTIONS, defineOptions, highestOf, lowestOf, MS, type OptionsOf, rangeOf } from './define/options.ts';
+export {
+  CLIENT_OPTIONS,
+  defineOptions,
+  highestOf,
+  lowestOf,
+  MS,
+  type OptionsOf,
+  optionsGiven,
+  rangeOf,
+} from './define/options.ts';
 export { allConnected, connectedBothWays } from './define/reach.ts';
 export type { FoundMessage, FoundStep, Step, StepsOf } from './define/reader.ts';
 export { reasonTable } from './define/reason-table.ts';

@@ -66,6 +66,7 @@ export const initialLogsDiffer = (first: string, second: string, term: number, i
   `The initial logs of ${first} and ${second} both have term ${term} at index ${index}, but differ at index ${before}.`;
 
 export const notPromised = (reads: string) => `Not promised with reads=${reads}.`;
+export const notPromisedWithLeases = () => 'Not promised while the servers have leases of different lengths.';
 export const readGoesBack = (client: string, index: number, seen: number) =>
   `${client} is shown the state up to index ${index}, and has seen it up to ${seen}.`;
 export const allApplied = (index: number) => `All have applied the log up to index ${index}.`;

@@ -1,7 +1,7 @@
 /** Declares a protocol's options. The types of their values are inferred from the declarations. */
 
 import { own } from '../../base/own.ts';
-import type { OptionValue, Range } from '../../model/scenario.ts';
+import type { Options, OptionValue, ProcessId, Range, Scenario } from '../../model/scenario.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { OptionDefinition, TextOption } from '../protocol/options.ts';
 
@@ -53,6 +53,8 @@ export const CLIENT_OPTIONS = defineOptions({
     title: 'Request timeout',
     hint: 'How long a client waits for an answer before it asks again.',
     fallback: 250 * MS,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   maxTries: {
     kind: 'integer',
@@ -61,6 +63,8 @@ export const CLIENT_OPTIONS = defineOptions({
     fallback: 20,
     min: 1,
     max: 1000,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
 });
 
@@ -83,6 +87,11 @@ export function optionDefinitions(specs: OptionSpecs): readonly OptionDefinition
 export function defaultsOf<const Specs extends OptionSpecs>(specs: Specs): OptionsOf<Specs> {
   // A fallback has the type of its option's values.
   return Object.fromEntries(Object.entries(specs).map(([id, { fallback }]) => [id, fallback])) as OptionsOf<Specs>;
+}
+
+/** The options that a scenario sets for a process, run-wide or for it alone. Defaults are left out. */
+export function optionsGiven(scenario: Pick<Scenario, 'options' | 'processOptions'>, process: ProcessId): Options {
+  return { ...scenario.options, ...scenario.processOptions[process] };
 }
 
 /** Narrows the value of a `durations` option, as returned by `LiveWorld.option`. */

@@ -8,13 +8,18 @@ import type { ProtocolRuntime } from '../protocol/runtime.ts';
 
 type Protocol = Pick<ProtocolRuntime, 'options'>;
 type Values = Pick<Scenario, 'options' | 'processOptions'>;
+type Cast = Pick<Scenario, 'processes' | 'clients'>;
 
-/** The value of every option of `protocol`. With `process`, includes that process's overrides. */
-export function resolveOptions(protocol: Protocol, scenario: Values, process = ''): Options {
-  const own = scenario.processOptions[process];
+/** The value of every option of `protocol`. With `process`, includes its overrides of the options that it uses. */
+export function resolveOptions(protocol: Protocol, scenario: Values & Cast, process = ''): Options {
+  const { processes, clients } = scenario;
+  const isUser = ({ usedBy }: OptionDefinition) =>
+    usedBy?.({ processes, clients, options: resolveOptions(protocol, scenario) }).includes(process) ?? true;
   const values: Record<string, OptionValue> = {};
-  for (const option of protocol.options)
-    values[option.id] = own?.[option.id] ?? inheritedValue(option, protocol, scenario, process);
+  for (const option of protocol.options) {
+    const own = scenario.processOptions[process]?.[option.id];
+    values[option.id] = own !== undefined && isUser(option) ? own : inheritedValue(option, protocol, scenario, process);
+  }
   return values;
 }
 
@@ -47,10 +52,7 @@ export const optionsByProcess = memoize(
 );
 
 /** How claims read a scenario's options. */
-export function optionReaders(
-  protocol: Protocol,
-  scenario: Values & Pick<Scenario, 'processes' | 'clients'>,
-): Pick<LiveWorld, 'option' | 'optionValues'> {
+export function optionReaders(protocol: Protocol, scenario: Values & Cast): Pick<LiveWorld, 'option' | 'optionValues'> {
   const { processes, clients } = scenario;
   const options = resolveOptions(protocol, scenario);
   const ofProcess = optionsByProcess(protocol, scenario);

@@ -85,7 +85,7 @@ export const NO_REASON = 'It does not hold here.';
 /** What decides whether a claim applies, besides its monitor's memory. */
 export interface RunFacts {
   readonly scenario: Scenario;
-  option(id: string): OptionValue | undefined;
+  option(id: string, process?: ProcessId): OptionValue | undefined;
   /** Whether the situation with this id has occurred. */
   hasSeen(situation: string): boolean;
 }

@@ -78,12 +78,12 @@ export const cacheConverges: Claim<Writes> = {
     const stored = databaseIn(world);
     const stale = staleItems(stateOf(cacheServer, world.snapshotOf(CACHE)), stored);
     if (stale.length === 0 || world.statusOf(CACHE) === 'crashed') return upheld();
-    if (Number(world.option('ttl')) > 0) return undecided('An old value has not expired yet.');
+    if (Number(world.option('ttl', CACHE)) > 0) return undecided('An old value has not expired yet.');
     for (const { key, cached } of stale) {
       const write = latest.get(key);
       if (write === undefined || rowOf(stored, key) === null)
         return undecided('Nothing is promised: the database has lost its disk.');
-      const isTold = world.option('databaseDeletes')
+      const isTold = world.option('databaseDeletes', DATABASE)
         ? stored?.pendingDeletes.get(key) === undefined
         : told.get(write.request);
       if (isTold)

@@ -10,7 +10,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
-import { cacheIn, givesLease } from '../algorithm/cache-server.ts';
+import { cacheIn, cacheServer, givesLease } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database } from '../algorithm/database.ts';
 import { messageAt, shown, stepsIn } from '../algorithm/messages.ts';
@@ -64,10 +64,14 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   };
 }
 
+function valuesExpire(world: World): boolean {
+  return (stateIn(cacheServer, world, CACHE)?.options.ttl ?? 0) > 0;
+}
+
 /** Only a writer's single delete has kept a later reader from the old value. */
 function riskIn(world: World, { trace }: RunSoFar): Risk | undefined {
   const options = stateIn(database, world, DATABASE)?.options;
-  if (options === undefined || options.databaseDeletes || options.ttl > 0) return undefined;
+  if (options === undefined || options.databaseDeletes || valuesExpire(world)) return undefined;
   const misses = new Map(stepsIn('miss', trace).map(({ id, detail }) => [detail.key, id]));
   const isNeeded = stepsIn('delete', trace).some(
     ({ id, detail }) => detail.old.kind === 'value' && id < (misses.get(detail.key) ?? -1),
@@ -101,7 +105,7 @@ function tellStale({ key, cached, actual }: StaleItem): Words {
 export function tellRemedy(key: string, world: World): Words | undefined {
   const stored = stateIn(database, world, DATABASE);
   if (stored?.pendingDeletes.get(key) !== undefined) return say`${DATABASE} has yet to deliver its delete.`;
-  if (stored !== undefined && stored.options.ttl > 0) return say`The old value has not expired yet.`;
+  if (valuesExpire(world)) return say`The old value has not expired yet.`;
   const writer = world.processes.find(({ snapshot, status }) => snapshot.value === 'updating' && status !== 'crashed');
   if (writer !== undefined) return say`${writer.id} has not finished a write.`;
   const isBusy =

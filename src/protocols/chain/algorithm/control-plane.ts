@@ -43,7 +43,7 @@ import {
 } from './configuration.ts';
 import { freshReports, nextConfiguration, noteHeartbeat, type Reports, storesFirst } from './control.ts';
 import { type Of, send, step } from './messages.ts';
-import type { ChainOptions } from './options.ts';
+import { type ChainOptions, withOtherSide } from './options.ts';
 import type { Suspicion } from './suspicion.ts';
 
 /** Under this key the log holds the chain. */
@@ -83,7 +83,9 @@ type ControlEvent =
 
 export const controlPlane = reducer<ControlState, ControlEvent>({
   id: 'control',
-  create: ({ processes, clients, options, rules, reading }: ControlInput) => {
+  create: (input: ControlInput) => {
+    const { processes, clients, rules, reading } = input;
+    const options = withOtherSide(input);
     const servers = processes.filter((process) => !isController(process));
     return {
       servers,

@@ -1,6 +1,6 @@
 /** The knobs of chain replication; durations in µs. */
 
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import { isController } from './configuration.ts';
 
 export const options = defineOptions({
@@ -17,6 +17,8 @@ export const options = defineOptions({
     hint: 'How long a server may be silent before the control plane takes it out of the chain. Longer than the lease.',
     fallback: 300 * MS,
     dial: { from: 100 * MS, to: 2000 * MS, step: 50 * MS },
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter(isController),
   },
   lease: {
     kind: 'duration',
@@ -24,6 +26,8 @@ export const options = defineOptions({
     hint: 'How long a server may answer reads after a heartbeat that was answered.',
     fallback: 200 * MS,
     min: 0,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isController(id)),
   },
   resend: {
     kind: 'duration',
@@ -53,3 +57,18 @@ export const options = defineOptions({
 });
 
 export type ChainOptions = OptionsOf<typeof options>;
+
+/** A lease has two sides. A server knows the shortest failure timeout of the control plane, and that the longest lease. */
+export function withOtherSide({
+  id,
+  processes,
+  options,
+  processOptions,
+}: ProcessInput<ChainOptions, unknown>): ChainOptions {
+  const others = processes.filter((one) => isController(one) !== isController(id));
+  const valuesOf = (name: 'lease' | 'detectAfter') =>
+    others.map((one) => processOptions?.[one]?.[name] ?? options[name]);
+  return isController(id)
+    ? { ...options, lease: Math.max(...valuesOf('lease')) }
+    : { ...options, detectAfter: Math.min(...valuesOf('detectAfter')) };
+}

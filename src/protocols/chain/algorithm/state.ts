@@ -18,7 +18,7 @@ import {
 } from './configuration.ts';
 import type { Attach, Query, Update } from './messages.ts';
 import { type History, NO_HISTORY, type Objects, objectsOf } from './objects.ts';
-import type { ChainOptions } from './options.ts';
+import { type ChainOptions, withOtherSide } from './options.ts';
 
 /** Survives a crash: it is written before anybody hears of it. */
 export interface Stable {
@@ -61,9 +61,9 @@ export type Next = Reaction<ServerState>;
 export type ServerInput = ProcessInput<ChainOptions, Stable>;
 
 export function createServer(input: ServerInput, readsAnywhere: boolean): ServerState {
-  const { id, processes, options, rules, stable, reading } = input;
+  const { id, processes, rules, stable, reading } = input;
   return {
-    self: { id, controllers: processes.filter(isController), readsAnywhere, options, rules },
+    self: { id, controllers: processes.filter(isController), readsAnywhere, options: withOtherSide(input), rules },
     history: NO_HISTORY,
     acked: 0,
     configuration: UNCONFIGURED,

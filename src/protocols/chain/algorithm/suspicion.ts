@@ -1,6 +1,6 @@
 /** The control plane can be made to suspect a server: by hand, and where every order is tried and clocks stand still. */
 import { ok } from '../../../core/base/result.ts';
-import type { ProcessId, ProtocolSpec, WithReading } from '../../../core/sim/define.ts';
+import { optionsGiven, type ProcessId, type ProtocolSpec, type WithReading } from '../../../core/sim/define.ts';
 import { isController } from './configuration.ts';
 
 export type Suspicion = { readonly type: 'suspicion'; readonly server: ProcessId } & WithReading;
@@ -13,8 +13,9 @@ export const suspicion = {
       isTimeout: true,
       event: { type: 'suspicion', server },
     })),
-  withoutTime: ({ options, processes }) => {
-    if (options.lease === 0)
+  withoutTime: (scenario) => {
+    const { processes } = scenario;
+    if (processes.every((id) => isController(id) || optionsGiven(scenario, id).lease === 0))
       return ok(
         'Without leases a timeout can take any server out of the chain, but reads that need a lease are not answered.',
       );

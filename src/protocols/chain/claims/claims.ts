@@ -9,7 +9,9 @@ import {
   broken,
   type EventId,
   type Finding,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type Monitor,
   type ProcessId,
   type Step,
@@ -242,11 +244,13 @@ export const chainMonitors = [oneChain, updatePropagation, inProcessRequests, ac
 
 /** A server answers reads under a lease by its own clock, which must be over when the control plane gives it up by its own. */
 function leaseOutlives(world: LiveWorld): boolean {
-  const timeout = Number(world.option('detectAfter'));
-  const lease = leaseOf({ lease: Number(world.option('lease')), detectAfter: timeout });
-  const rates = (controls: boolean) =>
-    world.processes.filter((process) => isController(process) === controls).map((process) => rateOf(world, process));
-  const silence = (lease * Math.max(...rates(true))) / Math.min(...rates(false));
+  const timeout = lowestOf(world, 'detectAfter');
+  const lease = leaseOf({ lease: highestOf(world, 'lease'), detectAfter: timeout });
+  const fastest = Math.max(...world.processes.filter(isController).map((process) => rateOf(world, process)));
+  const silences = world.processes
+    .filter((process) => !isController(process))
+    .map((server) => (Math.min(lease, Number(world.option('lease', server))) * fastest) / rateOf(world, server));
+  const silence = Math.max(...silences);
   // A rule that waits longer allows more drift. One that waits less is no excuse.
   const { definition } = isTimedOut;
   const changed = world.processes.filter(isController).map((process) => world.rulesOf(process)[definition.id]);

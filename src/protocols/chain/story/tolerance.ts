@@ -6,6 +6,7 @@ import {
   type Incident,
   isServer,
   majorityNeed,
+  optionsGiven,
   type ProcessId,
   reasonTable,
   type Scenario,
@@ -13,6 +14,7 @@ import {
   type Tolerance,
   type World,
 } from '../../../core/sim/define.ts';
+import { commonValue } from '../../common/common-value.ts';
 import { isController } from '../algorithm/configuration.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
@@ -89,14 +91,18 @@ function chainsIn({ steps, at }: Run) {
 }
 
 const isUnchanged = (run: Run): boolean => new Set(chainsIn(run).map(({ epoch }) => epoch)).size === 1;
-const timeoutIn = ({ world }: Run): number => statesIn(controlPlane, world)[0]?.options.detectAfter ?? 0;
+/** 0 unless the whole control plane has the same. */
+const timeoutIn = ({ world }: Run): number =>
+  commonValue(statesIn(controlPlane, world).map(({ options }) => options.detectAfter)) ?? 0;
 const isHeardInTime = (run: Run): boolean =>
   run
     .received('Heartbeat')
     .some(({ from, at }) => from === run.process && run.until <= at && at <= run.at + timeoutIn(run));
 
-function leaseIn({ world }: Run): string | undefined {
-  return statesIn(controlPlane, world).map(({ options }) => lengthText(leaseOf(options)))[0];
+function leaseIn({ world, scenario }: Run): string | undefined {
+  const leases = scenario.processes.flatMap((id) => (isController(id) ? [] : [optionsGiven(scenario, id).lease]));
+  if (new Set(leases).size > 1) return undefined;
+  return commonValue(statesIn(controlPlane, world).map(({ options }) => lengthText(leaseOf(options))));
 }
 
 /** A server that has lost its disk keeps its place, and catches up from its predecessor. */

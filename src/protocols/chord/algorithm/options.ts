@@ -52,14 +52,21 @@ export const options = defineOptions({
     title: 'Stabilize interval',
     hint: 'How often a node checks its successor and looks up one of its fingers again.',
     fallback: 600 * MS,
+    perProcess: true,
   },
   replyTimeout: {
     title: 'Reply timeout',
     hint: 'How long a node waits for another one before it takes it for dead.',
     fallback: 100 * MS,
+    perProcess: true,
   },
   ...CLIENT_OPTIONS,
-  requestTimeout: { ...CLIENT_OPTIONS.requestTimeout, fallback: 500 * MS },
+  requestTimeout: {
+    ...CLIENT_OPTIONS.requestTimeout,
+    fallback: 500 * MS,
+    // A node that joins waits as long.
+    usedBy: ({ processes, clients }) => [...processes, ...clients],
+  },
 });
 
 export const ownOperations: readonly OwnOperation[] = [

@@ -9,7 +9,9 @@ import {
   connectedBothWays,
   type EventId,
   type Finding,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type ProcessId,
   type Situation,
   type Step,
@@ -118,11 +120,11 @@ const healing: Claim<{ readonly premises: Premises; readonly at: number; readonl
 /** Generous: two rounds for each node, in each of which it may ask every other one, on clocks at half speed. */
 function timeToHeal(world: LiveWorld): number {
   const nodes = world.processes.length;
-  return 2 * 2 * nodes * (Number(world.option('stabilizeEvery')) + nodes * roundTrip(world));
+  return 2 * 2 * nodes * (highestOf(world, 'stabilizeEvery') + nodes * highestOf(world, 'replyTimeout'));
 }
 
 function roundTrip(world: LiveWorld): number {
-  return Number(world.option('replyTimeout'));
+  return lowestOf(world, 'replyTimeout');
 }
 
 export const ringHeals = whileTimely(healing, roundTrip);

@@ -42,6 +42,8 @@ export const options = defineOptions({
     title: 'Resend interval',
     hint: 'How long the controller waits for a server to hand its keys over before it asks again.',
     fallback: 300 * MS,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter(isController),
   },
   ...CLIENT_OPTIONS,
 });

@@ -16,6 +16,7 @@ export const options = defineOptions({
     title: 'Sync interval',
     hint: 'How often a replica tells the others which updates it has seen. They answer with what it lacks.',
     fallback: 500 * MS,
+    perProcess: true,
   },
   ...CLIENT_OPTIONS,
 });

@@ -7,6 +7,7 @@ import {
   broken,
   type Claim,
   type EventId,
+  highestOf,
   type LiveWorld,
   type ProcessId,
   type Step,
@@ -151,7 +152,7 @@ const convergence: Claim<{ readonly at: TrueTime; readonly event: EventId }> = {
     const different = others.find((id) => !haveSameState(replicaIn(world, id), replicaIn(world, first)));
     if (different === undefined) return upheld();
     // A clock may run at half speed, and one sync may be delayed.
-    const deadline = 4 * Number(world.option('syncEvery')) + roundTrip(world);
+    const deadline = 4 * highestOf(world, 'syncEvery') + roundTrip(world);
     const message = `${first} and ${different} still differ at the end of the run.`;
     return allConnected(world) && world.duration - last.at > deadline
       ? broken([last.event], message)
@@ -162,7 +163,7 @@ const convergence: Claim<{ readonly at: TrueTime; readonly event: EventId }> = {
 export const replicasConverge = whileTimely(convergence, roundTrip);
 
 function roundTrip(world: LiveWorld): number {
-  return Number(world.option('requestTimeout'));
+  return highestOf(world, 'requestTimeout');
 }
 
 export const heldBack = situationAt(steps, 'hold', {

@@ -1,5 +1,6 @@
 /** The options of name resolution, and what every process is started with. */
 import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 
 const HOUR = 3_600_000 * MS;
 
@@ -10,6 +11,8 @@ export const options = defineOptions({
     fallback: 2_000 * MS,
     min: 0,
     max: HOUR,
+    perProcess: true,
+    usedBy: () => [AUTHORITY],
   },
   negativeTtl: {
     title: 'Time to live of “no such name”',
@@ -17,6 +20,8 @@ export const options = defineOptions({
     fallback: 1_000 * MS,
     min: 0,
     max: HOUR,
+    perProcess: true,
+    usedBy: () => [AUTHORITY],
   },
   referralTtl: {
     title: 'Time to live of referrals',
@@ -24,11 +29,15 @@ export const options = defineOptions({
     fallback: 60_000 * MS,
     min: 0,
     max: HOUR,
+    perProcess: true,
+    usedBy: () => [ROOT, TOP_LEVEL],
   },
   timeout: {
     title: 'Query timeout',
     hint: 'How long a resolver waits for a name server before it repeats the query. It sends 3 queries at most.',
     fallback: 100 * MS,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter(isResolver),
   },
   ...CLIENT_OPTIONS,
   // A lookup has three steps, and each may need several queries.

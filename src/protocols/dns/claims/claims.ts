@@ -10,7 +10,9 @@ import {
   type Claim,
   connectedBothWays,
   type EventId,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type ProcessId,
   type Situation,
   type Step,
@@ -82,12 +84,12 @@ export const lookupsEnd = whileTimely<Waiting>(
       return broken([event], `${client} still waits, with everything up and connected.`);
     },
   },
-  (world) => Number(world.option('timeout')),
+  (world) => lowestOf(world, 'timeout'),
 );
 
 /** A lookup has three steps, each tried three times, and the client asks twice. */
 function longestLookup(world: LiveWorld): number {
-  return 12 * Number(world.option('timeout')) + 2 * Number(world.option('requestTimeout'));
+  return 12 * highestOf(world, 'timeout') + 2 * highestOf(world, 'requestTimeout');
 }
 
 function isLate(world: LiveWorld, client: ProcessId, since: TrueTime): boolean {

@@ -23,16 +23,21 @@ export const options = defineOptions({
     title: 'Heartbeat interval',
     hint: 'How often a chunkserver reports its version. The master stops listing one that misses three reports.',
     fallback: 100 * MS,
+    perProcess: true,
   },
   writeTimeout: {
     title: 'Write timeout',
     hint: 'How long the primary waits for the secondaries before it reports an error to the client.',
     fallback: 100 * MS,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isMaster(id)),
   },
   cacheTimeout: {
     title: 'Cache timeout',
     hint: 'How long a client uses the master’s list of replicas before it asks for a new one.',
     fallback: 5000 * MS,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   ...CLIENT_OPTIONS,
 });

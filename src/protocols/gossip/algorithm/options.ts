@@ -17,6 +17,7 @@ export const options = defineOptions({
     max: 15,
     dial: { from: 1, to: 5, step: 1 },
     ceiling: { of: (processes) => processes.length - 1, because: 'a node picks among the other nodes' },
+    perProcess: true,
   },
   interval: { title: 'Round', hint: 'The time from one round to the next.', fallback: 100 * MS },
   stopAfter: {
@@ -28,6 +29,7 @@ export const options = defineOptions({
     max: 100,
     dial: { from: 0, to: 10, step: 1 },
     needs: { option: 'mode', values: ['push', 'push-pull'] },
+    perProcess: true,
   },
 });
 

@@ -4,7 +4,9 @@ import {
   broken,
   type Claim,
   type EventId,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type ProcessId,
   type Situation,
   stateOf,
@@ -30,7 +32,8 @@ export const allLearn: Claim<readonly ProcessId[]> = {
     if (unaware(world).length === 0) return undefined;
     if (left.length === 0) return upheld('Every node that is up knows the rumor.');
     const who = left.length > 3 ? count(left.length, 'node') : listOf(left);
-    const stopAfter = Number(world.option('stopAfter'));
+    const stopAfter = highestOf(world, 'stopAfter');
+    const rounds = `${lowestOf(world, 'stopAfter') < stopAfter ? 'some ' : ''}nodes stop after ${count(stopAfter, 'round')}`;
     if (
       world.option('mode') === 'push' &&
       stopAfter === 0 &&
@@ -38,9 +41,7 @@ export const allLearn: Claim<readonly ProcessId[]> = {
     )
       return broken([], `Every node that knows the rumor has stopped, so ${who} will never hear it.`);
     return world.option('mode') === 'push' && stopAfter > 0
-      ? undecided(
-          `Nothing is promised: nodes stop after ${count(stopAfter, 'round')}. The rumor has not reached ${who}.`,
-        )
+      ? undecided(`Nothing is promised: ${rounds}. The rumor has not reached ${who}.`)
       : undecided(`The rumor has not reached ${who} yet.`);
   },
 };
@@ -60,7 +61,7 @@ export const diesOut: Situation<readonly EventId[] | null> = {
   on: ['send', 'receive', 'lost', 'timer'],
   start: [],
   observe(pushes, world, { id, kind, cause }) {
-    if (pushes === null || world.option('stopAfter') === 0 || world.option('mode') !== 'push')
+    if (pushes === null || highestOf(world, 'stopAfter') === 0 || world.option('mode') !== 'push')
       return [pushes, undefined];
     const left = kind === 'send' ? [...pushes, id] : pushes.filter((send) => send !== cause);
     if (left.length > 0) return [left, undefined];

@@ -3,12 +3,14 @@ import { say } from '#say';
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   type OutcomeTelling,
+  optionsGiven,
   type Risk,
   type RunSoFar,
   type Scenario,
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
+import { commonValue } from '../../common/common-value.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';
@@ -36,8 +38,8 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
 
 /** With pull, a node that lacks the rumor goes on asking. */
 function riskIn(scenario: Scenario): Risk | undefined {
-  const { mode = 'push', stopAfter = 0 } = scenario.options;
-  const rounds = Number(stopAfter);
+  const { mode = 'push' } = scenario.options;
+  const rounds = Number(commonValue(scenario.processes.map((id) => optionsGiven(scenario, id).stopAfter)) ?? 0);
   if (mode !== 'push' || rounds === 0 || startOfRound(scenario, rounds + 1) >= scenario.duration) return undefined;
   const text = say`Nodes stop pushing after ${count(rounds, 'round')}, so the rumor can die out before it reaches every node.`;
   return { text, damage: 'dies-out' };

@@ -7,10 +7,12 @@ import {
   type FocusSpec,
   narration,
   type Occasion,
+  optionsGiven,
   type ProcessId,
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { commonValue } from '../../common/common-value.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { mayAnswer, node, partnerCount } from '../algorithm/node.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
@@ -40,7 +42,9 @@ function ofRoundStart({ who, event, scenario, world }: AtEvent<'send'>): Telling
         : say`Round ${round} begins. The rumor is at ${knew} of ${processes.length} nodes.`;
     return { text, title: `Round ${round}`, weight: 'detail', focus: NO_ARROWS };
   }
-  const partners = Number(options.fanout ?? 1) === 1 ? 'one random node' : say`${options.fanout} random nodes`;
+  const fanout = commonValue(processes.map((id) => optionsGiven(scenario, id).fanout ?? 1));
+  if (fanout === undefined) return undefined;
+  const partners = fanout === 1 ? 'one random node' : say`${fanout} random nodes`;
   const pushes = options.mode === 'push-pull' ? 'tells or asks' : say`that knows it tells`;
   const settled = say`${processes[0]} knows the rumor`;
   const state = stateIn(node, world(), who);

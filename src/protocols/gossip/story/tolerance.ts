@@ -1,4 +1,4 @@
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { optionsGiven, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { informedIn } from './work.ts';
 
@@ -28,7 +28,10 @@ export const tolerance: Tolerance = {
           later('learn').at(-1)?.process === process && (later('learn').at(-1)?.at ?? 0) >= until,
       )
       .tolerated('{process} hears no gossip in that time, and learns the rumor from {teacher} afterwards.'),
-    { provided: ({ scenario }) => scenario.processes.length > 2 && Number(scenario.options.stopAfter ?? 0) === 0 },
+    {
+      provided: ({ scenario }) =>
+        scenario.processes.length > 2 && scenario.processes.every((id) => !optionsGiven(scenario, id).stopAfter),
+    },
     when({ on: 'silence' })
       .and(({ later, process, until }) => later('learn', process).every(({ at }) => at < until))
       .tolerated(spare('node')),

@@ -16,6 +16,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
+import { commonValue } from '../../common/common-value.ts';
 import { runningWork } from '../../common/upkeep.ts';
 import { knows, mayAnswer, node, partnerCount, stops } from '../algorithm/node.ts';
 import { roundAt } from '../algorithm/options.ts';
@@ -76,12 +77,13 @@ export function measures(world: World, { scenario, trace }: EndedRun): readonly 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(node, world, process);
   if (state === undefined || knows(state)) return undefined;
-  if (hasDiedOut(world))
-    return {
-      text: say`Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
-      assumes: [stops],
-      plain: say`Each node that knows it has stopped, so ${process} will never hear it.`,
-    };
+  if (hasDiedOut(world)) {
+    const rounds = commonValue(statesIn(node, world).map(({ options }) => options.stopAfter));
+    const plain = say`Each node that knows it has stopped, so ${process} will never hear it.`;
+    if (rounds === undefined) return { text: plain };
+    const text = say`Each node that knows it has stopped after ${count(rounds, 'round')}, so ${process} will never hear it.`;
+    return { text, assumes: [stops], plain };
+  }
   const needs = statesIn(node, world)
     .filter((one) => knows(one) && (one.options.mode !== 'push' || !one.hasStopped))
     .map(({ id }) => id);

@@ -27,6 +27,8 @@ export const options = defineOptions({
     title: 'Request timeout',
     hint: 'How long a client waits for an answer before it gives up.',
     fallback: 500 * MS,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
 });
 

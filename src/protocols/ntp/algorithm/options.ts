@@ -1,5 +1,5 @@
 /** The knobs of NTP; durations in µs. */
-import { defineOptions, MS, type OptionsOf } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type Scenario } from '../../../core/sim/define.ts';
 
 export const options = defineOptions({
   servers: {
@@ -16,12 +16,14 @@ export const options = defineOptions({
     hint: 'Time between two rounds of a client. In practice 64 s to 17 min.',
     fallback: 1000 * MS,
     perProcess: true,
-    usedBy: ({ processes, options }) => processes.slice(Math.min(Number(options.servers), processes.length - 1)),
+    usedBy: clientsOf,
   },
   requestTimeout: {
     title: 'Request timeout',
     hint: 'How long a client waits for replies. Then it decides with those it has.',
     fallback: 500 * MS,
+    perProcess: true,
+    usedBy: clientsOf,
   },
   processing: {
     title: 'Processing time',
@@ -53,6 +55,8 @@ export const options = defineOptions({
     min: 1,
     max: 90_000,
     needs: { option: 'mode', values: ['slew'] },
+    perProcess: true,
+    usedBy: clientsOf,
   },
   tolerance: {
     kind: 'integer',
@@ -62,7 +66,13 @@ export const options = defineOptions({
     fallback: 15,
     min: 0,
     max: 100_000,
+    perProcess: true,
+    usedBy: clientsOf,
   },
 });
 
 export type NtpOptions = OptionsOf<typeof options>;
+
+function clientsOf({ processes, options }: Pick<Scenario, 'processes' | 'options'>): readonly string[] {
+  return processes.slice(Math.min(Number(options.servers), processes.length - 1));
+}

@@ -25,11 +25,14 @@ export const options = defineOptions({
     title: 'Heartbeat',
     hint: 'How often the primary reports to the monitor, and tells the backups where its log ends.',
     fallback: 100 * MS,
+    perProcess: true,
   },
   failoverTimeout: {
     title: 'Failover timeout',
     hint: 'How long the monitor waits for a heartbeat before it replaces the primary.',
     fallback: 400 * MS,
+    perProcess: true,
+    usedBy: ({ processes, options }) => (options.dropDead ? processes : processes.filter(isMonitor)),
   },
   promotable: {
     title: 'May be promoted',
@@ -42,6 +45,8 @@ export const options = defineOptions({
     title: 'Roll back',
     hint: 'Whether a server removes the writes that the new primary lacks. If not, it keeps them and stops replicating.',
     fallback: true,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isMonitor(id)),
   },
   minBackups: {
     kind: 'integer',
@@ -50,12 +55,16 @@ export const options = defineOptions({
     fallback: 0,
     min: 0,
     max: 14,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isMonitor(id)),
   },
   maxLag: {
     title: 'Maximum lag',
     hint: 'How long a backup counts as in contact after its last confirmation (min-replicas-max-lag in Redis).',
     fallback: 300 * MS,
     needs: { option: 'minBackups', values: 'positive' },
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isMonitor(id)),
   },
   dropDead: {
     title: 'Drop dead servers',

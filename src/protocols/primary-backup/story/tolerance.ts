@@ -1,7 +1,7 @@
 /** The monitor replaces a silent primary. */
 import { say, type Words } from '#say';
 import { listOf, timeText } from '../../../core/base/words.ts';
-import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, optionsGiven, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { monitor } from '../algorithm/failover.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { copiesNeeded, isMonitor } from '../algorithm/options.ts';
@@ -42,7 +42,8 @@ function tellSpareBackups(run: Run): Words | false {
   const { servers = [], primary, options } = monitorIn(run) ?? {};
   const ends = hit('Append', 'Ack').length === hit().length ? hit().flatMap(({ from, to }) => [from, to]) : [];
   const backups = servers.filter((id) => id !== primary && (process ? id === process : ends.includes(id)));
-  if (backups.length === 0 || options?.reads !== 'primary' || options.dropDead || options.minBackups > 0) return false;
+  if (backups.length === 0 || options?.reads !== 'primary' || options.dropDead) return false;
+  if (servers.some((id) => optionsGiven(scenario, id).minBackups)) return false;
   if (options.ack === 'primary') return 'With asynchronous replication, the primary waits for no backup.';
   const needed = copiesNeeded(options.ack, servers.length);
   if (servers.length - backups.length < needed || scenario.faults.length > 1) return false;

@@ -3,7 +3,14 @@ import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
 import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
 import type { StateAccessors } from '../../../core/sim/define/kind.ts';
-import { type Json, type LiveWorld, type ProcessId, type Scenario, wholeNumber } from '../../../core/sim/define.ts';
+import {
+  type Json,
+  type LiveWorld,
+  optionsGiven,
+  type ProcessId,
+  type Scenario,
+  wholeNumber,
+} from '../../../core/sim/define.ts';
 import type { Client } from './client.ts';
 import { type Entry, isNewer } from './entry.ts';
 import { EMPTY_TREE, withEntry } from './merkle.ts';
@@ -81,9 +88,12 @@ export function finishedAtStart(key: string, setting: Scenario | LiveWorld): Ent
   return copiesAtStart(setting).filter((copy) => copy.key === key)[writeQuorumIn(setting) - 1];
 }
 
+/** Of clients with different W, the largest counts. */
 function writeQuorumIn(setting: Scenario | LiveWorld): number {
-  const given = 'option' in setting ? setting.option('W') : (setting.options.W ?? options.W.fallback);
-  return Math.min(Number(given), replicasOf(setting.processes).length);
+  const given = (client: ProcessId) =>
+    Number('option' in setting ? setting.option('W', client) : (optionsGiven(setting, client).W ?? options.W.fallback));
+  const largest = setting.clients.length === 0 ? given('') : Math.max(...setting.clients.map(given));
+  return Math.min(largest, replicasOf(setting.processes).length);
 }
 
 export function earlierWrites(setting: Scenario | LiveWorld): readonly EarlierWrite[] {

@@ -20,6 +20,8 @@ export const options = defineOptions({
       of: (processes) => processes.filter((id) => !isStandIn(id)).length,
       because: 'a quorum cannot be larger than the number of replicas',
     },
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   W: {
     ...QUORUM_SIZE,
@@ -29,6 +31,8 @@ export const options = defineOptions({
       of: (processes) => processes.filter((id) => !isStandIn(id)).length,
       because: 'a quorum cannot be larger than the number of replicas',
     },
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   singleWriter: {
     title: 'Single writer',
@@ -39,11 +43,15 @@ export const options = defineOptions({
     title: 'Write back (ABD)',
     hint: 'A read returns a value only when W replicas have it. If fewer do, it writes the value back first.',
     fallback: false,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   readRepair: {
     title: 'Read repair',
     hint: 'After a read has returned, the client sends its result to each replica that answered with an older value. This is the background kind. Cassandra’s read repair blocks, like the write-back.',
     fallback: false,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   sloppy: {
     title: 'Sloppy quorum',
@@ -55,6 +63,8 @@ export const options = defineOptions({
     hint: 'How often a stand-in tries to hand a write to the replica that it was meant for.',
     fallback: 300 * MS,
     needs: { option: 'sloppy', values: [true] },
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter(isStandIn),
   },
   antiEntropy: {
     title: 'Anti-entropy',
@@ -66,6 +76,8 @@ export const options = defineOptions({
     hint: 'How often a replica compares its Merkle tree with that of the next replica in turn.',
     fallback: 300 * MS,
     needs: { option: 'antiEntropy', values: [true] },
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isStandIn(id)),
   },
   ...CLIENT_OPTIONS,
 });

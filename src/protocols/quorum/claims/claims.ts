@@ -7,6 +7,7 @@ import {
   broken,
   type Claim,
   type EventId,
+  highestOf,
   type LiveWorld,
   type ProcessId,
   type Situation,
@@ -40,8 +41,7 @@ export const seesLastWrite = whileQuorumsOverlap<Floors>({
 
 export const linearizable = whileQuorumsOverlap(
   linearizabilityMonitor('Attiya, Bar-Noy, Dolev 1995', { earlier: earlierWrites }),
-  (world) =>
-    world.option('writeBack') ? undefined : 'without write-back, a read can return an older value than the read before',
+  { needsWriteBack: true },
 );
 
 function anomaly(id: string, title: string, kind: Kind, after: Kind): Situation<Floors> {
@@ -79,7 +79,7 @@ const convergence: Claim<{ readonly at: TrueTime; readonly event: EventId }> = {
     const different = others.find((id) => contentOf(world, id) !== contentOf(world, first));
     if (different === undefined) return upheld();
     // Each replica starts within two intervals and then meets all others. A clock may run at half speed.
-    const cycle = 2 * (others.length + 2) * Number(world.option('compareEvery'));
+    const cycle = 2 * (others.length + 2) * highestOf(world, 'compareEvery');
     const isOverdue = allConnected(world) && world.duration - last.at > cycle + 3 * roundTrip(world);
     const message = `${first} and ${different} still differ at the end of the run.`;
     return isOverdue ? broken([last.event], message) : undecided(message);
@@ -89,7 +89,7 @@ const convergence: Claim<{ readonly at: TrueTime; readonly event: EventId }> = {
 export const replicasConverge = whileTimely(convergence, roundTrip);
 
 function roundTrip(world: LiveWorld): number {
-  return Number(world.option('requestTimeout'));
+  return highestOf(world, 'requestTimeout');
 }
 
 function contentOf(world: LiveWorld, id: ProcessId): string {

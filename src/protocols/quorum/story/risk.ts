@@ -2,7 +2,7 @@
 import { say, type Words } from '#say';
 import { type EndedRun, type Risk, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { client } from '../algorithm/client.ts';
+import { type Client, client } from '../algorithm/client.ts';
 import { entryText, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
@@ -10,11 +10,14 @@ import { lostEntry } from './history.ts';
 
 /** `harm`: the anomaly that the run has. Overlapping quorums keep their promise without write-back. */
 export function riskIn(world: World, run: EndedRun, harm: string | undefined): Risk | undefined {
-  const setup = statesIn(client, world)[0]?.setup;
+  const setup = weakestSetup(world, run);
   if (setup === undefined) return undefined;
   const { options, replicas, standIns } = setup;
-  if (harm === 'new-then-old' && !options.writeBack)
-    return { text: 'Reads do not write back, so a later read can return an older value.', damage: harm };
+  if (harm === 'new-then-old' && !options.writeBack) {
+    const some = statesIn(client, world).some((one) => one.setup.options.writeBack);
+    const reads = some ? say`Not all clients write back` : say`Reads do not write back`;
+    return { text: say`${reads}, so a later read can return an older value.`, damage: harm };
+  }
   const rivals = rivalWriters(run);
   if (options.singleWriter && rivals !== undefined && (harm === undefined || harm === 'lost-write'))
     return { text: say`${rivals}, but each counts versions alone, so a write can be lost.`, damage: 'lost-write' };
@@ -32,6 +35,24 @@ export function riskIn(world: World, run: EndedRun, harm: string | undefined): R
   if (damage !== 'stale-read' || sum - wiped.length > replicas.length) return undefined;
   const who = wiped.length === 1 ? say`${wiped[0]} lost its disk` : say`${wiped.length} replicas lost their disks`;
   return { text: say`${who}, so a read can miss a write although the quorums overlap.`, damage };
+}
+
+/** The smallest R that an operation has used with the smallest W of a write, and write-back only if each read has it. */
+function weakestSetup(world: World, { trace }: EndedRun): Client['setup'] | undefined {
+  const all = statesIn(client, world).map(({ setup }) => setup);
+  const [first] = all;
+  if (first === undefined) return undefined;
+  const begun = stepsIn('begin', trace);
+  const doing = (op: string) => all.filter(({ id }) => begun.some((one) => one.process === id && one.detail.op === op));
+  const least = (quorum: 'readQuorum' | 'writeQuorum', users: typeof all) =>
+    Math.min(Math.max(...all.map((one) => one[quorum])), ...users.map((one) => one[quorum]));
+  const [readers, writers] = [doing('read'), doing('write')];
+  return {
+    ...first,
+    readQuorum: least('readQuorum', readers.length > 0 ? readers : writers),
+    writeQuorum: least('writeQuorum', writers),
+    options: { ...first.options, writeBack: readers.every(({ options }) => options.writeBack) },
+  };
 }
 
 /** Such as "C1 and C2 both write x". */

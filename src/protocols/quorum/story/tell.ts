@@ -291,7 +291,10 @@ function ofRead(at: AtResult<'read'>): Telling {
   const overlap = tellOverlap(who, at.detail, past);
   if (overlap) return { text: say`${got}. ${overlap}`, title: 'A read during a write', weight: 'key', focus };
   if (isUnanimous) return { text: say`${got}.`, title, focus };
-  const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world(), who)?.setup ?? {};
+  const { readQuorum = 0 } = stateIn(client, world(), who)?.setup ?? {};
+  // A write from before the run has no client.
+  const { writeQuorum = 0 } =
+    (stateIn(client, world(), written?.writer ?? who) ?? stateIn(client, world(), who))?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
   const mustMeet = readQuorum + writeQuorum > replicas && replicas === scenario.processes.length;
   if (!mustMeet || written === null || isNewer(result, written))

@@ -46,10 +46,11 @@ export function extensionsIn({
   workload,
 }: Pick<Scenario, 'options' | 'processOptions' | 'workload'>): readonly string[] {
   const asked = workload.flatMap(({ op, args }): string[] => (args === undefined ? [] : [op]));
+  const all = [options, ...Object.values(processOptions)];
   const used = {
-    preVote: [options, ...Object.values(processOptions)].some(({ preVote }) => preVote),
-    checkQuorum: options.checkQuorum,
-    compaction: options.snapshotEvery,
+    preVote: all.some(({ preVote }) => preVote),
+    checkQuorum: all.some(({ checkQuorum }) => checkQuorum),
+    compaction: all.some(({ snapshotEvery }) => snapshotEvery),
     membership: options.spares || asked.some((op) => op !== 'transfer'),
     transfer: asked.includes('transfer'),
   };

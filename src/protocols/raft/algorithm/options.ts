@@ -22,6 +22,7 @@ export const serverOptions = defineOptions({
     title: 'Empty heartbeats',
     hint: 'Heartbeats, and retries after a refusal, carry no entries. The leader sends missing entries once the follower has accepted an empty request.',
     fallback: false,
+    perProcess: true,
   },
   batch: {
     title: 'Batch',
@@ -30,12 +31,14 @@ export const serverOptions = defineOptions({
     fallback: 64,
     min: 1,
     max: 1000,
+    perProcess: true,
   },
   noop: {
     title: 'No-op on election',
     hint: 'A new leader appends an empty entry, so that entries of earlier terms can be committed at once.',
     fallback: false,
     needs: { option: 'reads', values: ['log', 'leader-local', 'pinned-follower', 'any-follower'], otherwise: true },
+    perProcess: true,
   },
   reads: {
     title: 'Reads',
@@ -45,9 +48,10 @@ export const serverOptions = defineOptions({
   },
   leaderLease: {
     title: 'Leader lease',
-    hint: 'With reads=lease: how long after hearing from a leader a server neither stands nor votes, and the leader may read alone.',
+    hint: 'With reads=lease: how long after hearing from a leader a server neither stands nor votes, and the leader may read alone. It is safe only if all servers have the same.',
     fallback: 120 * MS,
     needs: { option: 'reads', values: ['lease'] },
+    perProcess: true,
   },
   assumedDrift: {
     title: 'Assumed drift',
@@ -58,6 +62,7 @@ export const serverOptions = defineOptions({
     min: 0,
     max: 500_000,
     needs: { option: 'reads', values: ['lease'] },
+    perProcess: true,
   },
   preVote: {
     title: 'PreVote',
@@ -76,6 +81,7 @@ export const serverOptions = defineOptions({
     title: 'CheckQuorum',
     hint: 'A leader steps down if no majority answers for an election timeout. A server that hears a leader ignores candidates.',
     fallback: false,
+    perProcess: true,
   },
   snapshotEvery: {
     title: 'Snapshot every',
@@ -84,6 +90,7 @@ export const serverOptions = defineOptions({
     fallback: 0,
     min: 0,
     max: 100_000,
+    perProcess: true,
   },
   spares: {
     title: 'Spare servers',

@@ -6,7 +6,7 @@ import { lagsTooFar, rateOf, whileClocksAgree } from '../../../core/check/clock-
 import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
-import { rangeOf } from '../../../core/sim/define/options.ts';
+import { highestOf, lowestOf } from '../../../core/sim/define/options.ts';
 import { allConnected } from '../../../core/sim/define/reach.ts';
 import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../../core/sim/define.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
@@ -33,11 +33,21 @@ const resting = whileClocksAgree(
 export const linearizable: Monitor<typeof resting.start> = {
   ...resting,
   observe: (memory, world, event) => (isPromised(world) ? resting.observe(memory, world, event) : [memory, undefined]),
-  conclude: (memory, world) => (isPromised(world) ? resting.conclude?.(memory, world) : notPromised(world)),
+  conclude: (memory, world) =>
+    isPromised(world)
+      ? resting.conclude?.(memory, world)
+      : leasesDiffer(world)
+        ? undecided(bilingual(strings.notPromisedWithLeases))
+        : notPromised(world),
 };
 
 function isPromised(world: LiveWorld): boolean {
-  return ['log', 'read-index', 'lease'].includes(String(world.option('reads')));
+  return ['log', 'read-index', 'lease'].includes(String(world.option('reads'))) && !leasesDiffer(world);
+}
+
+/** The server with the longest lease may lead, and trust it when the others already vote again. */
+function leasesDiffer(world: LiveWorld): boolean {
+  return world.option('reads') === 'lease' && lowestOf(world, 'leaderLease') < highestOf(world, 'leaderLease');
 }
 
 function notPromised(world: LiveWorld): Finding {
@@ -46,7 +56,7 @@ function notPromised(world: LiveWorld): Finding {
 
 function tooFarApart(world: LiveWorld): boolean {
   const rates = world.processes.map((process) => rateOf(world, process));
-  return lagsTooFar(rates, rates, Number(world.option('assumedDrift')));
+  return world.processes.some((id) => lagsTooFar([rateOf(world, id)], rates, Number(world.option('assumedDrift', id))));
 }
 
 /** Memory: by client, how far it has seen, and the event that showed it. */
@@ -90,7 +100,7 @@ const convergesInTime: Claim<{ readonly since: number }> = {
   observe: (_, world) => [{ since: world.now }, undefined],
   conclude({ since }, world) {
     const { processes } = world;
-    const [, longest] = rangeOf(world.option('electionTimeout'));
+    const longest = highestOf(world, 'electionTimeout');
     if (!allConnected(world) || world.now - since < QUIET * longest) return undefined;
     // Without an entry of its own term a leader cannot commit what older terms have left (§8).
     const stuck = processes.some((process) => {

@@ -4,6 +4,7 @@ import {
   type AtArrival,
   inReach,
   isCut,
+  optionsGiven,
   type ProcessId,
   type RunSoFar,
   type Telling,
@@ -23,7 +24,7 @@ import * as strings from '../strings.ts';
 import { clusterOf, serverIn } from './cluster.ts';
 
 export function ofIgnoredRequest({ who, from, scenario, world, decided }: AtArrival<RequestVote>): Telling | undefined {
-  const { reads, checkQuorum } = scenario.options;
+  const { reads, checkQuorum } = optionsGiven(scenario, who);
   if (reads !== 'lease' && !checkQuorum && scenario.workload.every(({ args }) => !args)) return undefined;
   const told = { title: strings.titleIgnored, focus: { chain: 1 } };
   if (decided(ignoresOutsider)?.result)

@@ -1,16 +1,17 @@
 /** How a run of Raft ended for its clients. */
 import { joined } from '../../../core/base/words.ts';
-import type {
-  EndedRun,
-  Operation,
-  OutcomeTelling,
-  ProcessId,
-  Risk,
-  Scenario,
-  Trace,
-  World,
+import {
+  type EndedRun,
+  isCut,
+  type Operation,
+  type OutcomeTelling,
+  optionsGiven,
+  type ProcessId,
+  type Risk,
+  type Scenario,
+  type Trace,
+  type World,
 } from '../../../core/sim/define.ts';
-import { isCut } from '../../../core/sim/define.ts';
 import type { Sentence } from '../../../core/sim/protocol/telling.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { tellNoLeader, workingLeader } from '../../common/leader.ts';
@@ -73,7 +74,9 @@ function readRisk({ scenario, trace: { operations }, verdicts }: EndedRun): Risk
   // A single client goes on with the server that took its write.
   const isExposed =
     new Set(operations.map(({ client }) => client)).size > 1 || operations.some((one) => missedWrite(one, operations));
-  return drifts && isExposed ? { text: reasons.leaseMayOutlast, damage: staleRead.id } : undefined;
+  const differ = new Set(scenario.processes.map((id) => optionsGiven(scenario, id).leaderLease)).size > 1;
+  const text = differ ? reasons.leasesDiffer : reasons.leaseMayOutlast;
+  return (drifts || differ) && isExposed ? { text, damage: staleRead.id } : undefined;
 }
 
 function tellHarm(world: World, run: EndedRun): (Sentence & Pick<OutcomeTelling, 'risk'>) | undefined {
@@ -101,7 +104,8 @@ function tellHarm(world: World, run: EndedRun): (Sentence & Pick<OutcomeTelling,
     return { text, assumes: ELECTION_RULES, plain };
   }
   // The leader's next snapshot refills an empty disk.
-  return hasWipe(scenario.faults) && scenario.options.snapshotEvery ? undefined : tellStranded(world, trace);
+  const compacts = scenario.processes.some((id) => optionsGiven(scenario, id).snapshotEvery);
+  return hasWipe(scenario.faults) && compacts ? undefined : tellStranded(world, trace);
 }
 
 /** A server that has stood again and again since it last heard another, and whose requests for votes arrive. */

@@ -30,6 +30,8 @@ export const hasAllCommitted = 'Its log has every committed entry.';
 
 export const readsMayBeOld = (mode: string) =>
   say`With reads=${mode}, a server answers without asking a majority, so a read can return an old value.`;
+export const leasesDiffer =
+  'The servers have leases of different lengths, so a replaced leader can answer a read with an old value.';
 export const leaseMayOutlast =
   'The clocks drift more than the lease allows for, so a replaced leader can answer a read with an old value.';
 export const diskIsNeeded = (process: string) =>

@@ -1,6 +1,13 @@
 /** The sentences about the places where real implementations went wrong. They come before those of `tell.ts`. */
 
-import { type AtArrival, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  narration,
+  type Occasion,
+  optionsGiven,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { isCurrentLeader, isUpToDate } from '../algorithm/election.ts';
 import { answersPreVote, grantsPreVote, takesRefusalTerm } from '../algorithm/extensions/pre-vote.ts';
 import { compactedIndex, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
@@ -135,7 +142,7 @@ function ofEmptyHeartbeat({
   world,
 }: AtArrival<AppendEntries>): Telling | undefined {
   const { entries, prevIndex, commit, term } = payload;
-  if (!scenario.options.emptyHeartbeats || entries.length > 0 || commit > prevIndex) return undefined;
+  if (!optionsGiven(scenario, from).emptyHeartbeats || entries.length > 0 || commit > prevIndex) return undefined;
   const index = prevIndex + 1;
   const appended = stepsIn('append', past, { ...RECENT, process: from }).findLast(
     ({ detail }) => detail.index === index,

@@ -107,17 +107,25 @@ export const recovers: Claim<Flow> = {
     return [{ ...flow, last: event.id, done: { ...flow.done, [second]: (flow.done[second] ?? 0) + 1 } }, undefined];
   },
   conclude: judge,
-  inapplicable: (_, { option }) => (option('retry') === 'exponential' ? undefined : 'back-off is switched off.'),
+  inapplicable: (_, { scenario, option }) =>
+    scenario.processes.every((id) => isPort(id) || option('retry', id) === 'exponential')
+      ? undefined
+      : 'back-off is switched off.',
 };
 
 /** The last whole second of the run against the last one before the overload. */
 function judge(flow: Flow, world: LiveWorld): Finding | undefined {
-  const [from, until] = rangeOf(world.option('surge'));
+  const surges = world
+    .optionValues('surge')
+    .map(rangeOf)
+    .filter(([start]) => start < world.duration);
+  const [from, until] = [Math.min(...surges.map(([start]) => start)), Math.max(...surges.map(([, end]) => end))];
   const before = flow.done[Math.floor(from / SECOND) - 1] ?? 0;
   const after = flow.done[Math.floor(world.duration / SECOND) - 1] ?? 0;
   const quiet = Math.max(until, flow.disturbedAt);
-  if (world.option('retry') !== 'exponential') return undecided('This claim is about back-off, which is switched off.');
-  if (from >= world.duration) return undecided('There is no overload in this run.');
+  if (world.optionValues('retry').some((retry) => retry !== 'exponential'))
+    return undecided('This claim is about back-off, which is switched off.');
+  if (surges.length === 0) return undecided('There is no overload in this run.');
   if (flow.faults > 0 || world.processes.some((id) => world.statusOf(id) !== 'up'))
     return undecided('A fault lasts to the end of the run.');
   if (world.duration - quiet < SETTLING + SECOND) return undecided('The run ends too soon after the overload.');

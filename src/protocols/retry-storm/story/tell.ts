@@ -1,9 +1,17 @@
 /** Tells whether the server works on requests that somebody still waits for. */
 import { say } from '#say';
 import { timeText } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Occasion, type Telling, type World } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  narration,
+  type Occasion,
+  optionsGiven,
+  rangeOf,
+  type Telling,
+  type World,
+} from '../../../core/sim/define.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
-import { options } from '../algorithm/options.ts';
+import { isPort, options } from '../algorithm/options.ts';
 import { hasRoom } from '../algorithm/port.ts';
 import { surgeOf } from '../algorithm/sender.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
@@ -59,9 +67,9 @@ function ofOverload(world: World, retries: number, drops: number): Telling {
 }
 
 function ofFirstOfSurge({ event, scenario, past, world }: Occasion): Telling | undefined {
-  const [start] = [scenario.options.surge ?? options.surge.fallback].flat().map(Number);
-  const isFirst =
-    start !== undefined && event.at > start && (stepsIn('arrive', past, { latest: 2 }).at(-2)?.at ?? 0) <= start;
+  const [first = ''] = scenario.processes.filter((id) => !isPort(id));
+  const [start] = rangeOf(optionsGiven(scenario, first).surge ?? options.surge.fallback);
+  const isFirst = event.at > start && (stepsIn('arrive', past, { latest: 2 }).at(-2)?.at ?? 0) <= start;
   return isFirst && surgePhase(world(), 0) === 'on' ? { ...ofSurge(world()), weight: 'key' } : undefined;
 }
 

@@ -32,11 +32,13 @@ export const options = defineOptions({
     title: 'Update interval',
     hint: 'The time between two updates of a router.',
     fallback: [150 * MS, 250 * MS],
+    perProcess: true,
   },
   timeout: {
     title: 'Timeout',
     hint: 'How long a router keeps the route of a silent neighbor.',
     fallback: 550 * MS,
+    perProcess: true,
   },
   packetInterval: {
     title: 'Packet interval',

@@ -5,9 +5,9 @@ import {
   broken,
   type Claim,
   type EventId,
+  highestOf,
   type LiveWorld,
   type Micros,
-  rangeOf,
   type Step,
   situationAt,
   type TraceEvent,
@@ -75,11 +75,11 @@ function disturbs(event: TraceEvent, world: LiveWorld): boolean {
 
 /** A timeout, then one update for each hop up to infinity. Clocks may run at half speed, and a delay is below an interval. */
 function timeToConverge(world: LiveWorld): Micros {
-  return 2 * Number(world.option('timeout')) + 3 * longestInterval(world) * (Number(world.option('infinity')) + 1);
+  return 2 * highestOf(world, 'timeout') + 3 * longestInterval(world) * (Number(world.option('infinity')) + 1);
 }
 
 function longestInterval(world: LiveWorld): Micros {
-  return rangeOf(world.option('interval'))[1];
+  return highestOf(world, 'interval');
 }
 
 export const situations = [

@@ -26,8 +26,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 }
 
 function riskIn(world: World): Risk | undefined {
-  const options = statesIn(router, world)[0]?.options;
-  if (options === undefined || options.timeout >= options.interval[1]) return undefined;
-  const text = say`Updates can be further apart than the timeout of ${roundedLength(options.timeout)}, so a router can forget a working route.`;
+  const all = statesIn(router, world).map(({ options }) => options);
+  const timeout = Math.min(...all.map((options) => options.timeout));
+  if (all.every(({ interval }) => interval[1] <= timeout)) return undefined;
+  const text = say`Updates can be further apart than the timeout of ${roundedLength(timeout)}, so a router can forget a working route.`;
   return { text, damage: 'packet-dropped' };
 }

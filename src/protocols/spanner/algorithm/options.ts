@@ -26,12 +26,15 @@ export const options = defineOptions({
     hint: 'How long a leader holds a lock for a silent client, and how long a coordinator waits for the other group.',
     fallback: 700 * MS,
     min: 10 * MS,
+    perProcess: true,
   },
   requestTimeout: {
     title: 'Request timeout',
     hint: 'How long a client or a prepared leader waits for an answer before it asks all servers of a group.',
     fallback: 300 * MS,
     min: 10 * MS,
+    perProcess: true,
+    usedBy: ({ processes, clients }) => [...processes, ...clients],
   },
   electionTimeout: {
     title: 'Election timeout',

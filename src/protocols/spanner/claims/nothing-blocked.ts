@@ -5,7 +5,9 @@ import {
   broken,
   connectedBothWays,
   type EventId,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type Micros,
   MS,
   type ProcessId,
@@ -73,7 +75,7 @@ export const nothingBlocked = whileTimely<Waits>(
     },
   },
   // A lock must outlast the round trips of its transfer.
-  (world) => Math.min(LONGEST_ROUND_TRIP, Number(world.option('lockTimeout')) / 3),
+  (world) => Math.min(LONGEST_ROUND_TRIP, lowestOf(world, 'lockTimeout') / 3),
 );
 
 function isLocked(world: LiveWorld, process: ProcessId): boolean {
@@ -89,7 +91,7 @@ function wrongClock(world: LiveWorld): string | undefined {
 
 /** Every client may have a turn first, with a timeout of each kind and a commit wait between opposite clock errors. */
 function longestWait(world: LiveWorld): Micros {
-  const option = (id: string) => Number(world.option(id));
+  const option = (id: string) => highestOf(world, id);
   const turn = option('lockTimeout') + option('requestTimeout') + 4 * option('epsilon');
   const [shortest, longest] = rangeOf(world.option('electionTimeout'));
   const [usualShortest, usualLongest] = options.electionTimeout.fallback;

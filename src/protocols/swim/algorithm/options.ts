@@ -8,11 +8,13 @@ export const options = defineOptions({
     title: 'Protocol period',
     hint: 'Each node probes one other node in each period. Without an ack by the end of the period, it suspects that node.',
     fallback: 400 * MS,
+    perProcess: true,
   },
   pingTimeout: {
     title: 'Ping timeout',
     hint: 'How long a node waits for the direct ack before it asks helpers. It should leave two round trips of the period.',
     fallback: 100 * MS,
+    perProcess: true,
   },
   helpers: {
     kind: 'integer',
@@ -22,6 +24,7 @@ export const options = defineOptions({
     min: 1,
     max: 14,
     ceiling: { of: (processes) => processes.length - 2, because: 'neither the prober nor its target can help' },
+    perProcess: true,
   },
   suspicionPeriods: {
     kind: 'integer',
@@ -31,6 +34,7 @@ export const options = defineOptions({
     min: 1,
     max: 100,
     dial: { from: 1, to: 10, step: 1 },
+    perProcess: true,
   },
   retransmits: {
     kind: 'integer',
@@ -39,12 +43,14 @@ export const options = defineOptions({
     fallback: 6,
     min: 1,
     max: 100,
+    perProcess: true,
   },
   targets: {
     title: 'Choice of targets',
     hint: 'Round-robin: all other nodes in a random order, then in a new one. Random: a new draw in each period.',
     fallback: 'round-robin',
     choices: ['round-robin', 'random'],
+    perProcess: true,
   },
   rejoin: {
     title: 'Rejoining',
@@ -55,6 +61,7 @@ export const options = defineOptions({
     title: 'Forget the incarnation',
     hint: 'A node keeps its incarnation number only in memory, so a crash resets it.',
     fallback: false,
+    perProcess: true,
   },
 });
 

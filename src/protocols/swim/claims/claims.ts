@@ -48,7 +48,7 @@ export const secondPath: Claim<PersistentMap<Timeout | null>> = {
   },
   inapplicable(_, { scenario, option }) {
     if (scenario.processes.length < 3) return 'two nodes have no helper.';
-    return Number(option('pingTimeout')) > Number(option('period'))
+    return scenario.processes.every((id) => Number(option('pingTimeout', id)) > Number(option('period', id)))
       ? 'the period ends before the ping times out.'
       : undefined;
   },

@@ -53,7 +53,7 @@ export const crashedRemoved: Claim<readonly VainProbe[]> = {
     const crashed = world.processes.filter((id) => world.statusOf(id) === 'crashed');
     if (crashed.length === 0) return upheld('No node is down at the end.');
     const late = probes.find(
-      (one) => periodsListed(one, world) > SPARE * (1 + Number(world.option('suspicionPeriods'))),
+      (one) => periodsListed(one, world) > SPARE * (1 + Number(world.option('suspicionPeriods', one.prober))),
     );
     if (late !== undefined) {
       const message = `${late.prober} still lists the crashed ${late.target}, ${periodsListed(late, world)} periods after an unanswered ping.`;

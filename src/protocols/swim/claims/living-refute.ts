@@ -78,7 +78,7 @@ function judgeRemoval(
   const suspicion = memory.suspicions.get(`${process} ${member}`);
   if (suspicion === undefined) return undefined;
   const lasted = (memory.periods.get(process) ?? 0) - suspicion.period;
-  const timeout = Number(world.option('suspicionPeriods'));
+  const timeout = Number(world.option('suspicionPeriods', process));
   const message = `${removes} after only ${lasted} of the ${timeout} periods that a refutation may take.`;
   return lasted < timeout ? broken([suspicion.event, id], message) : undefined;
 }

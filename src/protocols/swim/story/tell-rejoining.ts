@@ -1,11 +1,11 @@
 /** The sentences of a removed node's way back into the group. */
 import { say } from '#say';
-import type { AtStep, Telling } from '../../../core/sim/define.ts';
+import { type AtStep, optionsGiven, type Telling } from '../../../core/sim/define.ts';
 import { newerWins, newIncarnation, tellsRemoved, updateWins } from '../algorithm/list.ts';
 import { type Change, type Comeback, lastStep } from '../algorithm/messages.ts';
 
 export function ofAnnouncement({ who, detail, scenario }: AtStep<Pick<Change, 'incarnation'>>): Telling {
-  const how = scenario.options.forgetIncarnation
+  const how = optionsGiven(scenario, who).forgetIncarnation
     ? say`has forgotten its incarnation number`
     : say`takes a new incarnation number`;
   return {

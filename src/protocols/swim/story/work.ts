@@ -20,6 +20,7 @@ import {
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
+import { commonValue } from '../../common/common-value.ts';
 import { runningWork } from '../../common/upkeep.ts';
 import { entryOf, hasLeft, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
@@ -75,8 +76,8 @@ function rejoining(world: World, trace: Trace): readonly Measure[] {
 /** Of the first crash. The paper counts whole periods, up to that of the first probe (§3.1). */
 function firstDetection(world: World, trace: Trace): readonly Measure[] {
   const [crash] = eventsOfKind(trace, 'crash');
-  const period = statesIn(member, world)[0]?.options.period;
-  if (crash === undefined || period === undefined) return [];
+  const period = commonValue(statesIn(member, world).map(({ options }) => options.period));
+  if (crash === undefined) return [];
   const lane = trace.lane(crash);
   const restart = eventsOfKind(trace, 'restart').find((id) => id > crash && trace.lane(id) === lane) ?? trace.length;
   const firstWait = (name: 'probe' | 'suspect') =>
@@ -88,12 +89,14 @@ function firstDetection(world: World, trace: Trace): readonly Measure[] {
     ...firstWait('suspect').map((wait) =>
       timeMeasure('first-suspicion', 'The time from the crash to a suspicion', wait),
     ),
-    ...firstWait('probe').map((wait) =>
-      countMeasure(
-        'periods-to-probe',
-        'The number of periods until the crashed node is probed',
-        Math.floor(wait / period) + 1,
-      ),
+    ...firstWait('probe').flatMap((wait) =>
+      period === undefined
+        ? []
+        : countMeasure(
+            'periods-to-probe',
+            'The number of periods until the crashed node is probed',
+            Math.floor(wait / period) + 1,
+          ),
     ),
   ];
 }

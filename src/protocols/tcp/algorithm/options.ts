@@ -77,16 +77,22 @@ export const options = defineOptions({
     ),
     needs: { option: 'bandwidth', values: 'positive' },
   },
-  firstTimeout: duration('Initial timeout', 'Retransmission timeout until a round trip is measured.', 1000, 1),
-  leastTimeout: duration('Minimum timeout', 'The retransmission timeout is never shorter.', 200, 1),
-  mostTimeout: duration('Maximum timeout', 'The retransmission timeout is never longer.', 60_000, 1),
-  maxTries: integer(
-    'Tries',
-    'How often a segment or a probe is sent without an answer before the connection is aborted.',
-    12,
-    2,
-    100,
-  ),
+  firstTimeout: {
+    ...duration('Initial timeout', 'Retransmission timeout until a round trip is measured.', 1000, 1),
+    perProcess,
+  },
+  leastTimeout: { ...duration('Minimum timeout', 'The retransmission timeout is never shorter.', 200, 1), perProcess },
+  mostTimeout: { ...duration('Maximum timeout', 'The retransmission timeout is never longer.', 60_000, 1), perProcess },
+  maxTries: {
+    ...integer(
+      'Tries',
+      'How often a segment or a probe is sent without an answer before the connection is aborted.',
+      12,
+      2,
+      100,
+    ),
+    perProcess,
+  },
   msl: duration('Segment lifetime', 'Maximum segment lifetime (MSL). TIME-WAIT lasts twice as long.', 500),
   sequenceBits: integer(
     'Sequence bits',

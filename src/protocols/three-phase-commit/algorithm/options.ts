@@ -10,6 +10,7 @@ export const options = defineOptions({
     title: 'Reply timeout',
     hint: 'How long a coordinator waits for votes, states or acks, and how often a restarted process asks for the decision. It must exceed a round trip.',
     fallback: 100 * MS,
+    perProcess: true,
   },
   coordinatorTimeout: {
     title: 'Coordinator timeout',

@@ -2,6 +2,7 @@
 import { say } from '#say';
 import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { databasesText, endings, isCoordinator, outcomeWith } from '../../two-phase-commit/shared.ts';
+import { coordinator } from '../algorithm/coordinator.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { participant } from '../algorithm/participant.ts';
 import { atomicity, splitDecision, wrongSuspicion } from '../claims/claims.ts';
@@ -45,9 +46,13 @@ function suspicionRisk({ matches, trace }: EndedRun): Risk | undefined {
 function timeoutRisk(world: World, { scenario }: EndedRun): Risk | undefined {
   const [, delay] = scenario.network.delay;
   const databases = statesIn(participant, world).map(({ options }) => options);
-  const short = databases.some(({ replyTimeout }) => replyTimeout < 2 * delay)
-    ? say`The reply timeout is shorter than the slowest round trip`
-    : databases.some(({ coordinatorTimeout, replyTimeout }) => coordinatorTimeout < replyTimeout + delay) &&
-      say`The databases may time out while the coordinator still waits for a reply`;
+  const replyTimeouts = [...statesIn(coordinator, world), ...statesIn(participant, world)].map(
+    ({ options }) => options.replyTimeout,
+  );
+  const short =
+    Math.min(...replyTimeouts) < 2 * delay
+      ? say`The reply timeout is shorter than the slowest round trip`
+      : databases.some(({ coordinatorTimeout }) => coordinatorTimeout < Math.max(...replyTimeouts) + delay) &&
+        say`The databases may time out while the coordinator still waits for a reply`;
   return short ? { text: say`${short}, so a decision can split.`, damage: splitDecision.id } : undefined;
 }

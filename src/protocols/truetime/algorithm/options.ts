@@ -21,6 +21,8 @@ export const options = defineOptions({
     title: 'Request timeout',
     hint: 'How long a client waits for a reply before it gives up.',
     fallback: 1000 * MS,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   offsetCheck: {
     title: 'Monitor clock offsets',
@@ -33,6 +35,7 @@ export const options = defineOptions({
     fallback: 250 * MS,
     min: 20 * MS,
     needs: { option: 'offsetCheck', values: [true] },
+    perProcess: true,
   },
 });
 

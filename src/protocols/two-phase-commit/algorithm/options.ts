@@ -24,6 +24,8 @@ export const options = defineOptions({
     title: 'Vote timeout',
     hint: 'How long the coordinator waits for all votes before it aborts.',
     fallback: 200 * MS,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter(isCoordinator),
   },
   inquiry: {
     title: 'Inquiry',
@@ -36,6 +38,8 @@ export const options = defineOptions({
     hint: 'Whom a participant in doubt asks: the coordinator alone, or the other participants too.',
     fallback: 'cooperative',
     choices: ['coordinator', 'cooperative'],
+    perProcess: true,
+    usedBy: ({ processes }) => processes.filter((id) => !isCoordinator(id)),
   },
   ...CLIENT_OPTIONS,
 });

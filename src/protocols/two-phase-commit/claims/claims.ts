@@ -121,7 +121,8 @@ function longestDoubt({ id, coordinator, options }: Participant, world: LiveWorl
   if (timing === 'asynchronous' || [id, coordinator].some((one) => world.driftOf(one) < SLOWEST_PPM)) return Infinity;
   const roundTrip = world.figuresOf(id, coordinator).delay[1] + world.figuresOf(coordinator, id).delay[1];
   const network = gst + roundTrip * (world.transport === 'datagram' ? 1 : MAX_BACKOFF);
-  return Math.max(CALM, 8 * options.inquiry, 2 * (options.voteTimeout + options.inquiry) + network);
+  const voteTimeout = Number(world.option('voteTimeout', coordinator));
+  return Math.max(CALM, 8 * options.inquiry, 2 * (voteTimeout + options.inquiry) + network);
 }
 
 /** Participants in doubt while the coordinator is down: nobody can decide. */

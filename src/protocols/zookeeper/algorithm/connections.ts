@@ -2,10 +2,11 @@
 import { andThen, type Effect, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
 import type { Member } from '../../raft/algorithm/embedded.ts';
 import { type Answer, type CloseReason, type Query, type Reply, type Stamp, send } from './messages.ts';
-import type { Settings } from './options.ts';
+import type { Input, Settings } from './options.ts';
 import { dataOf, hasExpired, hasNode, nodeName, type Transaction, type Tree, type Update } from './tree.ts';
 
 export interface Server extends Settings {
+  readonly processOptions: Input['processOptions'];
   readonly member: Member;
   readonly tree: Tree;
   /** At most one for each client. */

@@ -10,6 +10,8 @@ export const options = defineOptions({
     hint: 'The leader ends a session after this much silence. A client sends a heartbeat after a third of it, and changes server after two thirds.',
     fallback: 900 * MS,
     min: 100 * MS,
+    perProcess: true,
+    usedBy: ({ clients }) => clients,
   },
   holdTime: {
     title: 'Hold time',
@@ -40,6 +42,7 @@ export const options = defineOptions({
     hint: 'How long a follower serves clients without hearing from its leader. Then it looks for a new one.',
     fallback: [200 * MS, 350 * MS],
     min: 100 * MS,
+    perProcess: true,
   },
 });
 

@@ -42,9 +42,9 @@ type ServerEvent =
 export const server: Reducer<Server, ServerEvent> = {
   id: 'server',
   start(input: Input<MemberStorage>) {
-    const { id, options, rules } = input;
+    const { id, options, processOptions, rules } = input;
     const [member, effects] = joinEnsemble(input);
-    return [{ id, options, rules, member, tree: EMPTY_TREE, connections: [] }, effects];
+    return [{ id, options, processOptions, rules, member, tree: EMPTY_TREE, connections: [] }, effects];
   },
   on: {
     Connect: connect,
@@ -123,10 +123,11 @@ function touch(state: Server, session: SessionRef): readonly Effect[] {
   return leader === null || leader === state.id ? renew(state, session) : [send(leader, 'Touch', session)];
 }
 
-/** Only the leader times sessions (§4.4). */
-function renew({ member, tree, options }: Server, { client, session }: SessionRef): readonly Effect[] {
+/** Only the leader times sessions (§4.4), each with the timeout that its client asks for. */
+function renew({ member, tree, options, processOptions }: Server, { client, session }: SessionRef): readonly Effect[] {
   if (!isInCharge(member) || sessionOf(tree, client, session) === undefined) return [];
-  return [startTimer('sessionTimeout', options.sessionTimeout, { client, session }, String(session))];
+  const timeout = processOptions?.[client]?.sessionTimeout ?? options.sessionTimeout;
+  return [startTimer('sessionTimeout', timeout, { client, session }, String(session))];
 }
 
 function timeOut(state: Server, { client, session, reading }: Timeout): Next {

@@ -6,10 +6,11 @@ import {
   type Claim,
   connectedBothWays,
   type EventId,
+  highestOf,
   type LiveWorld,
+  lowestOf,
   type Micros,
   type ProcessId,
-  rangeOf,
   type Situation,
   type Step,
   situationAt,
@@ -96,7 +97,7 @@ export const lockGranted = whileTimely<Disturbance>(
         return undecided('Nothing is promised: processes are down, paused or cut off.');
       if (living.some((one) => world.snapshotOf(one).value === 'holding')) return upheld();
       // Time to elect a leader, to end a dead client's session, and to hand the lock on.
-      const deadline = 2 * (Number(world.option('sessionTimeout')) + rangeOf(world.option('electionTimeout'))[1]);
+      const deadline = 2 * (highestOf(world, 'sessionTimeout') + highestOf(world, 'electionTimeout'));
       if (world.duration - at < deadline && !isBlocked) return undefined;
       return broken([id], `Nobody uses the lock, but ${waiter} still waits for it.`);
     },
@@ -126,7 +127,7 @@ function canWork(world: LiveWorld, clients: readonly ProcessId[]): boolean {
 
 /** Opening a session takes up to three round trips, and must fit into a third of its timeout. */
 function longestRoundTrip(world: LiveWorld): Micros {
-  return Math.min(Number(world.option('sessionTimeout')) / 9, rangeOf(world.option('electionTimeout'))[0] - HEARTBEAT);
+  return Math.min(lowestOf(world, 'sessionTimeout') / 9, lowestOf(world, 'electionTimeout') - HEARTBEAT);
 }
 
 export const twoBelievers: Situation<null> = situationAt(steps, 'acquire', {
