@@ -22,6 +22,7 @@ describe.each(labProtocols)('$id', (protocol) => {
 
 it.each([
   ['raft/pacelc', 'reads', /read index, linearizable;.* median 87.ms;.* answered 36\/36/],
+  ['raft/pacelc', 'reads', /^The median read takes 87.ms with read index, .* and 4\d.ms with a leader lease/],
   ['isolation/side-by-side', 'levels', /snapshot isolation;[^.]*Anomaly write skew.*two-phase locking;[^.]*deadlock/],
   ['isolation/write-skew', 'cycle', /^Write skew/],
   ['vector/by-hand', 'vectors', /^Each is larger somewhere/],

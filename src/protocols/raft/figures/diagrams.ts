@@ -51,7 +51,15 @@ const reads: Diagram = {
         isChosen: policy === (open.scenario.options.reads ?? 'log'),
       };
     });
-    return ({ width }) => [paragraph(strings.sameRunUnderEach, width, 'muted'), table(columns, rows, width)];
+    const [asking, leased] = (['read-index', 'lease'] as const).map((wanted) =>
+      quantile(results.find(({ policy }) => policy === wanted)?.spent ?? [], 0.5),
+    );
+    const comparison = asking && leased ? [strings.mediansOf(milliseconds(asking), milliseconds(leased))] : [];
+    return ({ width }) => [
+      ...comparison.map((text) => paragraph(text, width, 'ink')),
+      paragraph(strings.sameRunUnderEach, width, 'muted'),
+      table(columns, rows, width),
+    ];
   },
 };
 

@@ -8,6 +8,8 @@ export const byPinnedFollower = 'pinned follower';
 export const byAnyFollower = 'any follower';
 export const noReads = 'No client reads in this run. Add “@1s..5s every=100ms C1 read x” to it.';
 export const sameRunUnderEach = 'The same run with each way to read. A dot is one read, the line is their median.';
+export const mediansOf = (asking: string, leased: string) =>
+  `The median read takes ${asking} with read index, which asks a majority, and ${leased} with a leader lease.`;
 export const reads = 'reads';
 export const timeToAnswer = (slowest: string) => `time to answer, 0 to ${slowest}`;
 export const median = 'median';

@@ -23,6 +23,7 @@ import { staleRead } from '../claims/stale-read.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, ELECTION_RULES, READ_RULES } from './assumed.ts';
 import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import { tellReadCost } from './read-cost.ts';
 import * as reasons from './reason-strings.ts';
 
 /** From this many deposed leaders on, a run is told as unstable. */
@@ -43,6 +44,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   return {
     result: 'fine',
     text: joined([
+      isSound && tellReadCost(run),
       strings.endsWithLeader(leader, term),
       isSound && hasInherited && reasons.hasAllCommitted,
       trace.operations.length > 0 && strings.allAnswered,

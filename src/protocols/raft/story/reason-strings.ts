@@ -69,6 +69,9 @@ export const joinsTerm = (process: string, leader: string, term: number) =>
 export const titleJoins = (process: string, term: number) => `${process} joins term ${term}`;
 export const refusedForLog = (voters: readonly string[], count: number, index: number, term: number) =>
   say`Its log lacks entry ${index} of term ${term}, so ${listOf(voters)} ${count === 1 ? 'refuses' : 'refuse'} to vote for it.`;
+export const readsWaited = (time: string, rest: string) =>
+  say`Reads took ${time} on average, or ${rest} without the leader’s wait for its followers.`;
+export const readsAtOnce = (time: string) => say`Reads took ${time} on average. None waited for another server.`;
 export const cannotWin = (process: string, term: number) => say`${process} cannot win term ${term}.`;
 export const voteIsSplit = (count: number, term: number) =>
   say`There is no leader: ${count} servers timed out at the same instant, and split the vote of term ${term}.`;
