@@ -149,7 +149,7 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
     if (scenario.faults.some(({ kind }) => kind !== 'degrade'))
       return { ...end, text: say`Throughput and round trip: ${both}` };
     const text = say`Windows grow once per round trip. ${both}`;
-    return { ...end, text, safe: text, assumes: GROWTH, plain: both };
+    return { ...end, text, safe: both, assumes: GROWTH, plain: both };
   }
   const { id, cuts } = first;
   const timeouts = cuts.filter(({ reason }) => reason === 'timeout').length;

@@ -1,12 +1,14 @@
 /** Tells how the congestion window grows and why it is cut. */
 
 import { say } from '#say';
+import { inMs } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
-import type { messages, Resized, steps } from '../algorithm/messages.ts';
-import { bytes } from '../algorithm/messages.ts';
+import type { Delivered, messages, Resized, steps } from '../algorithm/messages.ts';
+import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { options } from '../algorithm/options.ts';
+import { coursesOf } from '../figures/congestion-chart.ts';
 import { ofAbort, ofQuiet, TROUBLE, tellDuplicates } from './tell-trouble.ts';
 
 const focus = { chain: 1, effects: false };
@@ -20,11 +22,36 @@ const OVERFLOW: Telling = {
 export const tellCongestion = narration<typeof messages, typeof steps>({
   steps: {
     window: ofWindow,
+    deliver: ofFirstToFinish,
     abort: ofAbort,
     discard: (at) => (at.detail.reason === 'queue full' ? OVERFLOW : ofQuiet(at)),
   },
   events: TROUBLE,
 });
+
+/** Of two streams, the first is read to its end: how far has the other got? */
+function ofFirstToFinish({ who, past, scenario, world, detail }: AtStep<Delivered>): Telling | undefined {
+  // Checked first, since the courses take a replay.
+  if (scenario.processes.length < 4 || detail.to !== Number(scenario.options.bytes ?? options.bytes.fallback))
+    return undefined;
+  // Other faults can matter more than the round trips, or change them.
+  if (scenario.faults.some((fault) => fault.kind !== 'degrade' || fault.at > 0 || fault.until !== undefined))
+    return undefined;
+  const courses = coursesOf(world(), past);
+  const own = courses.find(({ peer }) => peer === who);
+  const other = courses.find(({ peer }) => peer !== who);
+  if (courses.length !== 2 || own?.roundTrip === undefined || other?.roundTrip === undefined) return undefined;
+  const readBy = (process: string) =>
+    stepsIn('deliver', past, { process }).reduce((sum, one) => sum + one.detail.data.length, 0);
+  const read = readBy(other.peer);
+  if (readBy(who) !== own.total || read >= other.total) return undefined;
+  return {
+    title: `${who} is done first`,
+    text: say`With a round trip of ${inMs(own.roundTrip, 0)}, ${who} has read <settled>all ${bytes(own.total)}</settled>. With ${inMs(other.roundTrip, 0)}, ${other.peer} has read ${bytes(read)}.`,
+    weight: 'key',
+    focus,
+  };
+}
 
 function ofWindow({
   who,
