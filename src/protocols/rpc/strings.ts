@@ -51,6 +51,8 @@ export const keepsUntil = (server: string) => `keeps them until ${server} is bac
 
 export const tellRetry = (process: string, request: number) =>
   say`${process} got no reply, so it sends payment ${request} again. It cannot know whether it was booked.`;
+export const tellEndToEnd = (request: number, server: string, process: string) =>
+  say`The reliable link delivered payment ${request}, but ${server} crashed before it replied. No link can repair that, so ${process} itself sends it again.`;
 export const tellBooked = (process: string, account: string, amount: string, client: string, receipt: number) =>
   say`${client} pays ${amount} for ${account}. ${process} books the payment as entry ${receipt} of its ledger.`;
 export const tellRepeat = (retry: Words, process: string, once: Words) =>

@@ -51,4 +51,7 @@ export const steps = {
 
 export type RpcEvent = EventsOf<typeof messages>;
 export type Of<Type extends RpcEvent['type']> = Extract<RpcEvent, { type: Type }>;
-export const { send, step, messageAt, stepAt, messageOf, stepsIn, lastStep, lastSent } = vocabularyOf(messages, steps);
+export const { send, step, messageAt, stepAt, messageOf, stepsIn, lastStep, lastSent, lastReceived } = vocabularyOf(
+  messages,
+  steps,
+);

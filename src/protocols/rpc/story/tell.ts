@@ -3,6 +3,7 @@ import { say } from '#say';
 import {
   type AtEvent,
   type AtStep,
+  eventsOfKind,
   type FocusSpec,
   type MessageQuery,
   narration,
@@ -19,6 +20,8 @@ import { client, isWaiting, retries, sendsKey } from '../algorithm/client.ts';
 import {
   type Answer,
   type Booked,
+  lastReceived,
+  lastSent,
   lastStep,
   type messages,
   type Of,
@@ -52,10 +55,30 @@ export const tell = narration<typeof messages, typeof steps>({
   events: { crash: ofCrash, lost: ofLoss },
 });
 
-function ofRetry({ who, event, detail: { request } }: AtStep<Pick<Payment, 'request'>>): Telling {
+function ofRetry(at: AtStep<Pick<Payment, 'request'>>): Telling {
+  const { who, event } = at;
+  const { request } = at.detail;
   const where = (payment: Payment) => payment.request === request;
   const also = [{ type: ['Request', 'Publish'], from: who, until: event.at - 1, where }];
-  return { text: strings.tellRetry(who, request), title: strings.triesAgain(who), focus: { also } };
+  const retry = { title: strings.triesAgain(who), focus: { also } };
+  const server = crashedAfterDelivery(at, request);
+  return server === undefined
+    ? { ...retry, text: strings.tellRetry(who, request) }
+    : { ...retry, text: strings.tellEndToEnd(request, server, who), weight: 'key' };
+}
+
+/** The server, if a reliable link brought it the last try, and it crashed before it replied (Saltzer et al. 1984). */
+function crashedAfterDelivery({ who, event, past, scenario }: Occasion, request: number): ProcessId | undefined {
+  if (scenario.network.transport === 'datagram') return undefined;
+  const before = past.prefix(past.countAt(event.at - 1));
+  const sent = lastSent('Request', before, ({ from, payload }) => from === who && payload.request === request);
+  const arrival = sent && lastReceived('Request', before, ({ send }) => send === sent.send);
+  if (!arrival || lastSent('Reply', before, ({ to, payload }) => to === who && payload.request === request))
+    return undefined;
+  const hasCrashed = eventsOfKind(before, 'crash').some(
+    (id) => before.at(id) > arrival.at && before.lanes[before.lane(id)] === arrival.to,
+  );
+  return hasCrashed ? arrival.to : undefined;
 }
 
 function ofConfirmation({ who, detail, world, scenario: { processes } }: AtStep<Answer>): Telling | undefined {
