@@ -258,3 +258,29 @@ it('distances converge in a time that is linear in infinity, and paths after a t
   expect([rows[3], rows[5]]).toEqual([rows[1], rows[1]]);
   expect(Math.max(...rows[1])).toBeLessThanOrEqual((550 + 2 * (250 + 40)) * MS);
 });
+
+it('one server is available for its uptime, and a second one hides most of an outage', async () => {
+  const { typical } = await compute('uptime', 2);
+  for (const [index, downtime] of [10, 1, 0.1].entries()) {
+    const [alone, withSecond] = typical.slice(2 * index);
+    expectNear([1 - alone], [downtime / 100], 0.02);
+    expect(1 - withSecond).toBeLessThan((1 - alone) / 5);
+  }
+});
+
+it('one fast server answers sooner than three slow ones, but fails as a whole', async () => {
+  const { typical, beside } = await compute('up-or-out', 2);
+  // The service time, and four messages of 5 ms.
+  expectNear(typical, [(30 + 20) * MS, (90 + 20) * MS], 0.03);
+  expectNear([beside[0]], [0.5], 0.03);
+  expect(beside[1]).toBeGreaterThan(0.9);
+});
+
+it('a cacheable answer is fetched once in each time to live, and is out of date for at most that long', async () => {
+  const { typical, beside } = await compute('cacheable', 4);
+  const intervals = [0, 5, 20, 80];
+  // Two more queries ask the root and com, once.
+  expect(typical).toEqual(intervals.map((ttl) => Math.ceil(99 / (ttl + 1)) + 2));
+  for (const [row, ttl] of intervals.entries()) expect(beside[row]).toBeLessThanOrEqual(ttl);
+  expect(beside).toEqual([...new Set(beside)].sort((a, b) => a - b));
+});

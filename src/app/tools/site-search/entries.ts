@@ -116,7 +116,11 @@ function protocolEntries({ id, title: of, runs, listing, flaws, claims, summary 
     ...questionsOf(id).map((one) => ({ ...entry('question', one.id, one.title, '', addressOf(one)), words: one.id })),
     ...readyPlots
       .filter(({ topics }) => topics[0] === id)
-      .map((one) => ({ ...entry('plot', one.id, one.title, '', one.address), words: `${one.id}, plot` })),
+      .map((one) => {
+        const found = entry('plot', one.id, one.title, '', one.address);
+        // Its title is a question, so its synonyms are the names that people type.
+        return { ...found, aliases: found.words.split(', ').filter(Boolean), words: `${one.id}, plot` };
+      }),
     ...listing.flatMap(({ heading, lines }) =>
       lines.flatMap(({ text, rule }) => {
         if (rule === undefined) return [];

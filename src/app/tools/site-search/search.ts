@@ -73,7 +73,7 @@ const REQUESTED_KINDS: readonly Kind[] = ['lesson', 'exercise', 'puzzle', 'pract
 const REQUESTED_WEIGHT = 1.8;
 
 /** These come first if their whole name is typed. Otherwise their words, such as "partition", seldom ask for them. */
-const NAMED_KINDS: readonly Kind[] = ['idea', 'practice'];
+const NAMED_KINDS: readonly Kind[] = ['idea', 'practice', 'plot'];
 const NAMED_WEIGHT = 1.4;
 
 /** The weight of two words that stand together, relative to one word. */

@@ -1,7 +1,8 @@
 /** The sentences of a run. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
+import { present } from '../../../core/base/assert.ts';
+import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
 import {
   type AtEvent,
   type AtStep,
@@ -126,13 +127,18 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
   if (result === 'timeout' && isForced(past, event.id))
     return { text: say`Request ${request} to ${server} is made to time out early.`, title: 'An early timeout' };
   if (!isChange) return result === 'ok' ? tellRecovery(at) : undefined;
-  if (result === 'ok')
+  if (result === 'ok') {
+    const sent = present(
+      lastStep('forward', past, ({ detail }) => detail.request === request && detail.server === server),
+      'forwarded request',
+    );
     return {
-      text: say`${server} has answered request ${request} in time, and ${who} passes the reply on.`,
+      text: say`${server} has answered request ${request} after ${roundedLength(event.at - sent.at)}, and ${who} passes the reply on.`,
       title: `${server} answers`,
       weight: request === serversOf(scenario).length ? 'turn' : 'detail',
       focus: { chain: 1 },
     };
+  }
   const weight = backendOf(balancerIn(world()), server).breaker.phase === 'closed' ? 'turn' : 'detail';
   if (result === 'error') {
     const isFailing = stateIn(serverChart, world(), server)?.options.failing;
