@@ -63,11 +63,11 @@ export function withOtherSide({
   id,
   processes,
   options,
-  processOptions,
+  optionsByProcess,
 }: ProcessInput<ChainOptions, unknown>): ChainOptions {
   const others = processes.filter((one) => isController(one) !== isController(id));
   const valuesOf = (name: 'lease' | 'detectAfter') =>
-    others.map((one) => processOptions?.[one]?.[name] ?? options[name]);
+    others.map((one) => optionsByProcess?.[one]?.[name] ?? options[name]);
   return isController(id)
     ? { ...options, lease: Math.max(...valuesOf('lease')) }
     : { ...options, detectAfter: Math.min(...valuesOf('detectAfter')) };

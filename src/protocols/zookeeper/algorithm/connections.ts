@@ -6,7 +6,7 @@ import type { Input, Settings } from './options.ts';
 import { dataOf, hasExpired, hasNode, nodeName, type Transaction, type Tree, type Update } from './tree.ts';
 
 export interface Server extends Settings {
-  readonly processOptions: Input['processOptions'];
+  readonly optionsByProcess: Input['optionsByProcess'];
   readonly member: Member;
   readonly tree: Tree;
   /** At most one for each client. */

@@ -42,9 +42,9 @@ type ServerEvent =
 export const server: Reducer<Server, ServerEvent> = {
   id: 'server',
   start(input: Input<MemberStorage>) {
-    const { id, options, processOptions, rules } = input;
+    const { id, options, optionsByProcess, rules } = input;
     const [member, effects] = joinEnsemble(input);
-    return [{ id, options, processOptions, rules, member, tree: EMPTY_TREE, connections: [] }, effects];
+    return [{ id, options, optionsByProcess, rules, member, tree: EMPTY_TREE, connections: [] }, effects];
   },
   on: {
     Connect: connect,
@@ -124,9 +124,12 @@ function touch(state: Server, session: SessionRef): readonly Effect[] {
 }
 
 /** Only the leader times sessions (§4.4), each with the timeout that its client asks for. */
-function renew({ member, tree, options, processOptions }: Server, { client, session }: SessionRef): readonly Effect[] {
+function renew(
+  { member, tree, options, optionsByProcess }: Server,
+  { client, session }: SessionRef,
+): readonly Effect[] {
   if (!isInCharge(member) || sessionOf(tree, client, session) === undefined) return [];
-  const timeout = processOptions?.[client]?.sessionTimeout ?? options.sessionTimeout;
+  const timeout = optionsByProcess?.[client]?.sessionTimeout ?? options.sessionTimeout;
   return [startTimer('sessionTimeout', timeout, { client, session }, String(session))];
 }
 
