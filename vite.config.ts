@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { contents, contentsPatch } from './scripts/contents.ts';
+import { SHORT_CLASS_NAMES } from './scripts/class-names.ts';
+import { contents, contentsPatch, firstScreen } from './scripts/contents.ts';
 import { firstLoad } from './scripts/first-load.ts';
 import { guestSource } from './scripts/guest-source.ts';
 import { keyedTexts, languages } from './scripts/languages/plugin.ts';
@@ -24,6 +24,7 @@ export default defineConfig({
     react(),
     notices.main,
     firstLoad(),
+    firstScreen(),
     offline(),
     contentSecurityPolicy(),
   ],
@@ -33,12 +34,7 @@ export default defineConfig({
       'react-style-singleton': fileURLToPath(new URL('./src/app/base/controls/style-singleton.ts', import.meta.url)),
     },
   },
-  css: {
-    // The default names also hold a line number, which compresses badly.
-    modules: {
-      generateScopedName: (name, _file, css) => `${name}_${createHash('sha1').update(css).digest('hex').slice(0, 6)}`,
-    },
-  },
+  css: SHORT_CLASS_NAMES,
   worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },
   build: {
     target: 'es2024',

@@ -29,8 +29,13 @@ if (document.documentElement.dataset.languages !== undefined) {
   const [language = 'en'] = [query.get('lang'), chosen, ...navigator.languages].flatMap((wanted) =>
     offered.filter((code) => `${wanted}-`.startsWith(`${code}-`)),
   );
-  page.toggleAttribute(
-    'data-skips-page',
-    location.hash !== '' || query.has('embed') || query.has('notes') || language !== 'en',
-  );
+  const skip = () => page.toggleAttribute('data-skips-page', true);
+  if (location.hash !== '' || query.has('embed') || query.has('notes') || language !== 'en') skip();
+  // The links of `index.html` are hashes.
+  addEventListener('hashchange', skip);
+  // The lab repeats these presses when it takes over.
+  let presses = 0;
+  addEventListener('click', ({ target }) => {
+    target.closest?.('#static-page :is(button, [data-process])')?.setAttribute('data-pressed', ++presses);
+  });
 }

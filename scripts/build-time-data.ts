@@ -8,6 +8,7 @@ import { galleryScenario } from '../src/story/origin.ts';
 
 export { contents } from '../src/teach/contents.ts';
 export { heads } from '../src/teach/heads.ts';
+export { withFrontPage } from './first-screen.tsx';
 
 export function firstForms(): readonly (readonly [string, FormName])[] {
   return protocols.flatMap((protocol) => {

@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { patchOf } from '../src/strings/patch.ts';
+import { SHORT_CLASS_NAMES } from './class-names.ts';
 import { guestSource } from './guest-source.ts';
 import { oneLanguage } from './languages/plugin.ts';
 
@@ -24,6 +25,15 @@ export function contents(code: string): Plugin {
           export const ${name} = applyPatch(data, catalog?.contents?.${name});`;
       },
     },
+  };
+}
+
+/** Puts the front page's first screen into `index.html` (docs/dev/adr/static-pages.md). */
+export function firstScreen(): Plugin {
+  return {
+    name: 'lightcone-first-screen',
+    apply: 'build',
+    transformIndexHtml: async (html) => (await dataIn('en')).withFrontPage(html),
   };
 }
 
@@ -56,6 +66,7 @@ export async function importIn<Module>(file: string, code: string): Promise<Modu
     configFile: false,
     logLevel: 'error',
     plugins: [oneLanguage(code), guestSource()],
+    css: SHORT_CLASS_NAMES,
     build: {
       outDir,
       copyPublicDir: false,

@@ -30,6 +30,8 @@ const FILES = {
 };
 /** The front page loads it later. The helpers that it shares with other protocols go into `lab`. */
 const RAFT = 'src/protocols/raft/index.ts';
+/** `index.html` has these buttons, so it needs their styles. */
+const BAR = 'src/app/player/tool-bar/bar-buttons.tsx';
 /** A language's formatter needs it, and must load before `lab`, whose texts are translated as it runs. */
 const SAY = 'src/strings/say.ts';
 /** These go into `lab` too, so that no form needs the file of another for them. */
@@ -53,7 +55,9 @@ export function firstLoad(): Plugin {
         );
       const shared = [RAFT, ...SHARED_BY_FORMS].flatMap(importedBy).filter((id) => !id.includes('/protocols/raft/'));
       // A file with styles of its own is asked for only when they have arrived, one round trip later.
-      const styles = [FILES['around-picture'], FILES.column].flatMap(importedBy).filter((id) => id.endsWith('.css'));
+      const styles = [FILES['around-picture'], FILES.column, BAR]
+        .flatMap(importedBy)
+        .filter((id) => id.endsWith('.css'));
       const more: Record<string, readonly string[]> = { index: importedBy(SAY), lab: [...shared, ...styles] };
       for (const [name, path] of Object.entries(FILES))
         for (const id of [...importedBy(path), ...(more[name] ?? [])]) if (!fileOf.has(id)) fileOf.set(id, name);

@@ -1,7 +1,7 @@
 /** Course maps: a student follows a book, and a teacher makes a map and shares it. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, openFront, test } from './lab.ts';
 import { pageElsewhere } from './screen.ts';
 
 const LESSON = 'lesson: Our warm-up\n---\nrun: raft/start-up\n\nFive servers start.\n---\nOne of them leads.\n';
@@ -20,7 +20,7 @@ async function add(page: Page, number: number, typed: string, option: RegExp): P
 }
 
 test('from the first screen by a chapter of the book to the lesson on fencing, and back', async ({ page }) => {
-  await page.goto('./');
+  await openFront(page);
   await page.getByRole('link', { name: 'Courses', exact: true }).click();
   await page.getByRole('link', { name: /Data-Intensive.*first edition/ }).click();
   await page.getByRole('button', { name: /The Trouble with Distributed Systems/ }).click();

@@ -1,7 +1,7 @@
 /** A lesson inside a course: a page that speaks SPLICE, and an LMS that plays a SCORM package. */
 import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, openFront, test } from './lab.ts';
 
 const LESSON = `lesson: Votes in a course
 
@@ -21,7 +21,7 @@ Done.
 
 /** The address of a lesson that was sent as a file. */
 async function open(page: import('@playwright/test').Page): Promise<string> {
-  await page.goto('./');
+  await openFront(page);
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
   const data = await page.evaluateHandle((text) => {
     const dropped = new DataTransfer();

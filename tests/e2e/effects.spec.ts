@@ -1,5 +1,17 @@
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, leaders, more, onStage, open, pressLastMoment, test, time } from './lab.ts';
+import {
+  expect,
+  expectClean,
+  known,
+  leaders,
+  more,
+  onStage,
+  open,
+  openFront,
+  pressLastMoment,
+  test,
+  time,
+} from './lab.ts';
 
 /** After a press, the result is hidden until the run gets there. */
 async function skipToResult(page: Page): Promise<void> {
@@ -46,7 +58,7 @@ test('Restart ends the clip of the crash', async ({ page }) => {
 test('on a phone the front page answers a press, and a server says what it waits for', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./');
+  await openFront(page);
   await page.locator('[data-moment]').nth(1).click();
   await onStage(page, 'S5').click();
   await more(page);

@@ -1,7 +1,7 @@
-import { closeInspector, expect, expectClean, inspect, onStage, test } from './lab.ts';
+import { closeInspector, expect, expectClean, inspect, onStage, openFront, test } from './lab.ts';
 
 test('the front page tells what follows a crash, and has the whole workbench', { tag: '@main' }, async ({ page }) => {
-  await page.goto('./');
+  await openFront(page);
   const crash = page.getByRole('button', { name: 'Crash the leader' });
   // Words that a newcomer types are no commands.
   await crash.waitFor();

@@ -43,6 +43,12 @@ export async function open(page: Page, lines: readonly string[], at = 2000): Pro
   await pauseHere(page);
 }
 
+/** Opens the front page, and waits until the lab has taken it over from `index.html`. */
+export async function openFront(page: Page): Promise<void> {
+  await page.goto('./');
+  await page.locator('#static-page').waitFor({ state: 'detached' });
+}
+
 /** After a link's pause a press plays on. Play and Pause within one frame make the pause the user's. */
 export async function pauseHere(page: Page): Promise<void> {
   await page.evaluate(() => {

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, open, test, time } from './lab.ts';
+import { CLUSTER, expect, open, openFront, test, time } from './lab.ts';
 
 const COMMIT = 'two-phase-commit duration=1s\nname S1 "Café α ⟨1⟩"\n@50ms C1 write x=1';
 
@@ -23,7 +23,7 @@ test.slow();
 
 test('a PDF opens as its diagram, and the page saves the same bytes', async ({ page }) => {
   const pdf = draw(COMMIT, '--view=diagram', '--time=down', '--to=80', '--format=pdf');
-  await page.goto('./');
+  await openFront(page);
   await page.getByRole('heading', { level: 1 }).waitFor();
   await drop(page, pdf);
   await expect(page.getByRole('radio', { name: 'Diagram' })).toBeChecked();

@@ -1,6 +1,6 @@
 /** An edit outside the workbench is saved, shared by the address, and found again in its place. */
 import { everyOther } from '../support/run-count.ts';
-import { expect, known, onStage, test } from './lab.ts';
+import { expect, known, onStage, openFront, test } from './lab.ts';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const scrollTop = (page) => page.getByRole('main').evaluate((main) => main.scrollTop);
@@ -73,7 +73,7 @@ test('an edit of the run with the fix returns with the fix', async ({ page }) =>
 test('a page says so if its edit cannot be saved', async ({ context }) => {
   const page = await context.newPage();
   await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }));
-  await page.goto('./');
+  await openFront(page);
   await button(page, 'Crash the leader').click();
   await expect(page.getByRole('alert')).toContainText('storage');
   await expect(page).toHaveURL(/_crash_/);

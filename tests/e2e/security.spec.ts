@@ -1,6 +1,6 @@
 /** The page allows itself what it needs and nothing more: no page and no dialog is refused anything by its own policy. */
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, known, linkOf, test } from './lab.ts';
+import { CLUSTER, expect, known, linkOf, openFront, test } from './lab.ts';
 import { test as plain } from './warm-tab.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -66,7 +66,7 @@ test('the dialogs, workers, exports and pictures are refused nothing; text canno
 
 // Not the `test` of the lab: the refusal stands in the console.
 plain('text cannot run as code', async ({ page }) => {
-  await page.goto('./');
+  await openFront(page);
   const ran = await page.evaluate(() => {
     const script = document.createElement('script');
     script.textContent = 'window.ran = true';

@@ -74,6 +74,68 @@ test('an early press opens its menu, and the title leaves with the page', async 
   await expect(page).toHaveTitle('Lightcone');
 });
 
+test.describe('the front page in index.html', () => {
+  const button = (page: Page, within: string, name: string) => page.locator(within).getByRole('button', { name });
+
+  for (const [width, height] of [
+    [1366, 768],
+    [390, 844],
+  ] as const)
+    test(`has its parts where the lab has them, ${width} px wide`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      const takeOver = await openStatic(page, './');
+      expect(await objections(page, {})).toEqual([]);
+      const partsIn = (root: string, figure: string) => [
+        page.locator(`${figure} text:visible`).filter({ hasText: /^S3$/ }).first(),
+        page.locator(root).getByRole('link', { name: 'Take the first lesson' }),
+        button(page, root, 'Crash the leader'),
+        button(page, root, 'Heal all'),
+      ];
+      await expectSamePlaces(
+        partsIn('#static-page', '[data-first-picture]'),
+        takeOver,
+        partsIn('#root', '[data-main-stage]'),
+      );
+    });
+
+  test('keeps early presses, in their order', async ({ page }) => {
+    const takeOver = await openStatic(page, './');
+    await button(page, '#static-page', 'Crash the leader').dblclick();
+    await button(page, '#static-page', 'Pause a process').press('Enter');
+    await page.locator('[data-process="S2"]:visible').click();
+    await takeOver();
+    const server = (id: string) => page.locator(`[data-main-stage] [data-process="${id}"]`).first();
+    await expect(server('S5')).toHaveAccessibleName(/crashed/);
+    await expect(server('S2')).toHaveAccessibleName(/paused/);
+    await expect(page.locator('[data-fault]')).toHaveCount(2);
+  });
+
+  test('leaves at once for an early press on a link', async ({ page }) => {
+    const takeOver = await openStatic(page, './');
+    await page.getByRole('link', { name: 'Puzzles' }).click();
+    await expect(staticPage(page)).toBeHidden();
+    await takeOver();
+    await expect(page.getByRole('heading', { name: 'Puzzles', exact: true })).toBeVisible();
+  });
+
+  test('is never painted for another page, and is not part of one', async ({ page }) => {
+    await page.route(/assets\/.*\.js/, (route) => route.abort());
+    for (const ending of ['#/topics', '?embed', '?lang=es']) {
+      await page.goto('about:blank');
+      await page.goto(`./${ending}`);
+      await expect(staticPage(page)).toBeHidden();
+    }
+    await page.goto(RUN);
+    await expect(staticPage(page)).toHaveAttribute('data-kind', 'run');
+  });
+
+  test('gives way to the lab’s message if its run cannot be loaded', async ({ page }) => {
+    await page.route(chunks('raft'), (route) => route.abort());
+    await page.goto('./');
+    await expect(page.getByRole('alert').first()).toBeVisible();
+  });
+});
+
 test('a reader of the manual keeps their place', async ({ page }) => {
   const takeOver = await openStatic(page, './manual/faults/');
   expect(await objections(page, {})).toEqual([]);

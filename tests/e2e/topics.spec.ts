@@ -1,13 +1,13 @@
 /** From the first screen to a topic and its runs, and back to where one was. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, onStage, test, time, tool } from './lab.ts';
+import { expect, expectClean, known, onStage, openFront, test, time, tool } from './lab.ts';
 
 const scrollTop = (page: Page) => page.getByRole('main').evaluate((main) => main.scrollTop);
 const crumb = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name, exact: true });
 
 test('the first screen leads to a topic, whose run plays, and every way back keeps the place', async ({ page }) => {
-  await page.goto('./');
+  await openFront(page);
   await expect(page.getByText('Watch a distributed system')).toBeVisible();
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await expect(page.getByRole('link', { name: /Start here/ })).toHaveAttribute('href', /electing-a-leader/);

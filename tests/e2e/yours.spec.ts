@@ -1,7 +1,19 @@
 /** Every run that was edited is kept. These journeys edit a page that plays and never pause it. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, expectClean, inspect, known, linkOf, more, onStage, showPane, test } from './lab.ts';
+import {
+  CLUSTER,
+  expect,
+  expectClean,
+  inspect,
+  known,
+  linkOf,
+  more,
+  onStage,
+  openFront,
+  showPane,
+  test,
+} from './lab.ts';
 
 /** A fault at the playhead, by the keyboard as everybody can. */
 async function crash(page: Page, process: string): Promise<void> {
@@ -157,7 +169,7 @@ test('a reload while the edit is on its way to the disk keeps it', async ({ page
   await page.reload();
   await busy.close();
   await expect(page.locator('[data-fault]')).toHaveCount(2);
-  await page.goto('./');
+  await openFront(page);
   await page.getByRole('link', { name: /^Continue your work/ }).click();
   await expect(page.locator('[data-fault]')).toHaveCount(2);
   await expect.poll(() => keptTexts(page)).toEqual([expect.stringMatching(/crash S2[\s\S]*crash S3/)]);
@@ -325,7 +337,7 @@ test('work that an earlier version kept as a link moves along, even where the li
     localStorage.setItem('lightcone.draft', '#v1/raft_seed=7;title_%22Yesterday%22~t=1500');
     localStorage.setItem('lightcone.draft.earlier', '#v1/raft;title_%22Long_ago%22;@1s_explode_S1');
   });
-  await page.goto('./');
+  await openFront(page);
   await page.getByRole('link', { name: 'Continue your work: Yesterday' }).click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue('Yesterday');
   await page.goto('./#/yours');
@@ -362,7 +374,7 @@ test('an edited gallery run is not saved or exported under its old title', async
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Scenario as text: save' }).click();
   expect((await download).suggestedFilename()).toBe('edited-from-r-w-is-too-small-scenario.txt');
-  await page.goto('./');
+  await openFront(page);
   await expect(page.getByRole('link', { name: `Continue your work: ${title}` })).toBeVisible();
   await page.goto('./#/yours');
   const card = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: `Open ${title}` }) });

@@ -1,12 +1,16 @@
 /** The lab renders unseen behind a static page, and replaces it once it shows the same. */
+
 import { couldNotLoad } from '#strings/controls.ts';
 import { lightcone } from '#strings/shell.ts';
-import { earlyPress, shownStaticPage } from '../base/browser/static-page.ts';
+import { afterPaint } from '../../scheduling/frame-loop.ts';
+import { shownStaticPage } from '../base/browser/static-page.ts';
 import { NAVIGATE } from '../document/open/navigate.ts';
 import { currentPage } from '../document/open/open.ts';
 import { allowsMotion } from '../document/session/playing.ts';
 
 const BUSY = '[aria-busy="true"]';
+const ALERT = '[role="alert"]';
+const TOOLS = '[data-tool-bar]';
 const FADE_MS = 120;
 const GLIDE_MS = 200;
 /** A figure that is off by less does not glide, px. */
@@ -25,36 +29,54 @@ export function takeOverStaticPage(root: HTMLElement): void {
   replaceWhenDrawn(page, root);
 }
 
-/** A press on the static figure is kept for the lab, and does not wait for the figure's final places. */
+/** An early press does not wait for the figure's final places. */
 function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
   const picture = page.querySelector('[data-first-picture]');
+  const isFront = page.dataset.kind === 'front';
   const check = (): void => {
     if (!page.isConnected) return observer.disconnect();
     const shown = root.querySelector(picture ? '[data-figure]' : 'main');
-    if (currentPage().kind === 'broken' || (shown ?? root).querySelector('[role="alert"]'))
+    const { kind } = currentPage();
+    // The lab may restore another page, or have to say why the front page's run is missing.
+    if (isFront && root.querySelector('header') && (kind !== 'front' || root.querySelector(ALERT)))
+      return page.remove();
+    if (kind === 'broken' || (shown ?? root).querySelector(ALERT))
       return page.querySelector('[role="status"]')?.replaceChildren(couldNotLoad);
-    if (shown === null || !isDrawn(shown)) return;
-    if (
-      earlyPress === undefined &&
-      (shown.closest(BUSY) ?? shown.querySelector(BUSY) ?? root.querySelector(`[data-sentence]${BUSY}`))
-    )
-      return;
+    if (shown === null || !isDrawn(shown) || (isFront && root.querySelector(TOOLS) === null)) return;
+    const presses = earlyPresses(page);
+    const isBusy = shown.closest(BUSY) ?? shown.querySelector(BUSY) ?? root.querySelector(`[data-sentence]${BUSY}`);
+    if (isBusy && presses.length === 0) return;
     observer.disconnect();
     keepReadingPosition(page, root);
     // The static figure already has the places that the lab's processes are gliding to.
     for (const glide of shown.getAnimations({ subtree: true })) if (!(glide instanceof CSSAnimation)) glide.finish();
+    const takesFocus = !isFront || page.contains(document.activeElement);
     page.inert = true;
-    root.querySelector<HTMLElement>('main[tabindex], [data-heading]')?.focus({ preventScroll: true });
+    if (takesFocus) root.querySelector<HTMLElement>('main[tabindex], [data-heading]')?.focus({ preventScroll: true });
     fadeOut(page, picture, shown);
-    const process = earlyPress?.process;
-    if (process)
-      shown
-        .querySelector(`[data-key="${CSS.escape(process)}"]`)
-        ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    repeat(presses.map((pressed) => () => counterpartOf(pressed, page, root)));
   };
   const observer = new MutationObserver(check);
   observer.observe(root, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
-  picture?.addEventListener('click', check);
+  page.addEventListener('click', () => setTimeout(check));
+}
+
+/** The buttons and processes that `public/before-paint.js` has marked, in the order in which they were pressed. */
+function earlyPresses(page: HTMLElement): readonly HTMLElement[] {
+  const pressed = [...page.querySelectorAll<HTMLElement>('[data-pressed]')];
+  return pressed.sort((a, b) => Number(a.dataset.pressed) - Number(b.dataset.pressed));
+}
+
+function counterpartOf(pressed: HTMLElement, page: HTMLElement, root: HTMLElement): Element | null | undefined {
+  const { process } = pressed.dataset;
+  if (process !== undefined) return root.querySelector(`[data-figure] [data-key="${CSS.escape(process)}"]`);
+  return root.querySelectorAll(`${TOOLS} button`)[[...page.querySelectorAll<HTMLElement>('button')].indexOf(pressed)];
+}
+
+/** One press in each frame, because a press on a tool changes what the next one means. */
+function repeat([first, ...others]: readonly (() => Element | null | undefined)[]): void {
+  first?.()?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  if (others.length > 0) afterPaint(() => repeat(others));
 }
 
 /** Every figure has words. */

@@ -33,6 +33,8 @@ const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
 };
 /** What a lesson takes from the picture: with a sentence, without one, and on a phone, where it has none but its text. */
 const LESSON = { sentence: 114, views: 82, phoneText: 70 };
+/** What the front page's heading takes from the picture on a phone, px. */
+const PHONE_HEADING = 120;
 /** The flaws' text: the room beside it, and its heights. */
 const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };
 
@@ -75,8 +77,8 @@ function takenHeight(run: PicturedRun, screen: Screen): number {
   return textHeight(run, screen) + flawsHeight(run, ROOM[screen].width);
 }
 
-function textHeight({ lesson }: PicturedRun, screen: Screen): number {
-  if (lesson === undefined) return ROOM[screen].sentence;
+function textHeight({ lesson, hasHeading }: PicturedRun, screen: Screen): number {
+  if (lesson === undefined) return ROOM[screen].sentence + (hasHeading && screen === 'narrow' ? PHONE_HEADING : 0);
   if (screen === 'narrow') return LESSON.phoneText;
   return opensWithSentence(lesson) ? LESSON.sentence : LESSON.views;
 }

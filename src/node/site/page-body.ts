@@ -19,22 +19,22 @@ import type { PageLink, Part, PicturedRun, SitePage } from './site-page.ts';
 const TOPICS: PageLink = { route: '#/topics', title: strings.topics };
 const MANUAL: PageLink = { route: '#/manual', title: manual };
 
-/** `root` leads from the page to the front page, e.g. `../../`. */
+/** `root` leads from the page to the front page, e.g. `../../`. It is empty in `index.html`, whose links are hashes. */
 export function pageBody(page: SitePage, root: string): Html {
-  const { kind, title, parent, run } = page;
+  const { kind, title, parent, run, places = parent ? [parent] : [TOPICS, MANUAL] } = page;
   const heading = html`<h1>${page.manual ? manual : title}</h1>`;
   const isInHeader = kind === 'run' || kind === 'lesson';
   const partsOf = (parts: readonly Part[]): readonly Html[] => parts.map((part) => partHtml(part, page, root));
   return html`
 <div id="static-page" data-kind="${kind}">
 <header>
-<a href="${root}" aria-label="${strings.lightcone}"><svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true"><path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" stroke-width="2.6" stroke-linejoin="round"/><circle cx="16" cy="19.5" r="3" fill="var(--accent)"/></svg>${strings.lightcone}</a>
-<nav>${(parent ? [parent] : [TOPICS, MANUAL]).map((link) => linkHtml(link, root))}</nav>
+<a href="${root || './'}" aria-label="${strings.lightcone}"><svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true"><path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" stroke-width="2.6" stroke-linejoin="round"/><circle cx="16" cy="19.5" r="3" fill="var(--accent)"/></svg>${strings.lightcone}</a>
+<nav>${places.map((link) => linkHtml(link, root))}</nav>
 ${isInHeader && heading}
 <p role="status">Opening Lightcone…</p>
 </header>
 <main tabindex="0">
-${run && html`<div class="screen"><div class="lead">${!isInHeader && heading}${partsOf(page.lead)}</div>${playerHtml(run, title)}</div>`}
+${run && html`<div class="screen"><div class="lead">${!isInHeader && heading}${partsOf(page.lead)}</div>${playerHtml(run, page)}</div>`}
 <div class="sheet">
 ${!run && html`${heading}<div class="lead">${partsOf(page.lead)}</div>`}
 <div class="parts">${partsOf(page.parts)}</div>
@@ -44,7 +44,7 @@ ${page.manual && manualHtml(page.manual, root)}
 </div>`;
 }
 
-function playerHtml(run: PicturedRun, title: string): Html {
+function playerHtml(run: PicturedRun, { title, tools }: SitePage): Html {
   const sentence = openingSentence(run);
   const ems = rounded(textWidth(sentence ?? '', FONTS.caption) / FONTS.caption.size);
   const pictures = SCREENS.map(
@@ -55,6 +55,7 @@ function playerHtml(run: PicturedRun, title: string): Html {
 ${sentence !== undefined && html`<figcaption><p style="--ems: ${ems}">${sentence}</p></figcaption>`}
 <div data-first-picture>${pictures}</div>
 ${flaws.length > 0 && html`<p class="flaw">${flaws}</p>`}
+${tools}
 </figure>`;
 }
 
@@ -97,7 +98,7 @@ function manualHtml(page: ManualPage, root: string): Html {
 }
 
 function linkHtml({ route, title }: PageLink, root: string): Html {
-  return html`<a href="${root}${pathOfRoute(route)}">${title}</a>`;
+  return html`<a href="${root === '' ? route : root + pathOfRoute(route)}">${title}</a>`;
 }
 
 /** A picture's name comes from its content, so it is the same in the command's build and in the lab's. */

@@ -15,21 +15,36 @@ interface Site {
 /** `public/before-paint.js` hides the English page from readers of these. */
 const LANGUAGES = Object.keys(import.meta.glob('../../strings/*/shell.json')).map((file) => file.split('/').at(-2));
 
+const FIRST_SCREEN = { start: '<!--first-screen-->', end: '<!--/first-screen-->' };
+
+/** The lab's `index.html` with the front page's first screen, which is painted before the scripts have come. */
+export function withFirstScreen(index: string, front: SitePage): string {
+  return index
+    .replace('<html', html`<html data-languages="${LANGUAGES.join(' ')}"`.markup)
+    .replace('<body>', () => `<body>${FIRST_SCREEN.start}${pageBody(front, '').markup}${FIRST_SCREEN.end}`);
+}
+
 export function pageHtml(page: SitePage, { template, base }: Site): string {
   const root = pathOfRoute(page.route).replace(/[^/]+/g, '..') || './';
   const isFront = page.kind === 'front';
   const body = pageBody(page, root);
   const changes: readonly (readonly [RegExp, Html])[] = [
-    [/<html/, html`<html data-root="${root}" data-route="${page.route}" data-languages="${LANGUAGES.join(' ')}"`],
+    [
+      /<html(?: data-languages="[^"]*")?/,
+      html`<html data-root="${root}" data-route="${page.route}" data-languages="${LANGUAGES.join(' ')}"`,
+    ],
     [/<meta name="description"[^>]*>/, tagsOf(page, base)],
     [/<title>.*?<\/title>/, html`<title>${isFront ? lightcone : titleOf(fullTitle(page))}</title>`],
     [/<noscript>.*?<\/noscript>/s, html``],
     // The lab's own front page looks nothing like the list of topics.
     [/<body>/, isFront ? html`<body><noscript>${body}</noscript>` : html`<body>${body}`],
   ];
+  const frame = isFront
+    ? template
+    : template.replace(new RegExp(`${FIRST_SCREEN.start}.*${FIRST_SCREEN.end}`, 's'), '');
   return changes.reduce(
     (text, [pattern, { markup }]) => text.replace(pattern, () => markup),
-    template.replace(/(?<= (?:src|href)=")\.\//g, root),
+    frame.replace(/(?<= (?:src|href)=")\.\//g, root),
   );
 }
 

@@ -5,6 +5,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Drawing } from '../../draw/drawing.ts';
 import type { ManualPage } from '../../prose/manual-pages.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
+import type { Html } from './html.ts';
 
 export interface SitePage {
   readonly route: string;
@@ -14,7 +15,11 @@ export interface SitePage {
   readonly description: string;
   /** The page above this one. */
   readonly parent?: PageLink;
+  /** The header's links, in place of the usual ones. */
+  readonly places?: readonly PageLink[];
   readonly run?: PicturedRun;
+  /** The bar below the figure. */
+  readonly tools?: Html;
   readonly manual?: ManualPage;
   /** The text beside the figure, and the text below both. */
   readonly lead: readonly Part[];
@@ -31,6 +36,8 @@ export interface PicturedRun {
   readonly shows?: Micros | undefined;
   /** The lab first asks what happens after `at`. */
   readonly hidesFuture?: boolean;
+  /** On a phone, the page's heading stands above the picture. */
+  readonly hasHeading?: boolean;
   /** Its first step chooses the views. */
   readonly lesson?: Lesson;
 }

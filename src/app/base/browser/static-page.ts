@@ -9,15 +9,6 @@ export function staticPageAge(): number {
   return paint === undefined || shownStaticPage() === null ? 0 : performance.now() - paint.startTime;
 }
 
-/** The last press on the static figure. It may come before the lab has loaded. */
-export let earlyPress: { readonly process: string | null } | undefined;
-
-export function keepEarlyPress(): void {
-  document.querySelector('[data-first-picture]')?.addEventListener('click', ({ target }) => {
-    if (target instanceof Element) earlyPress = { process: target.getAttribute('data-process') };
-  });
-}
-
 export async function staticPagePainted(): Promise<void> {
   // A hidden tab gets no frames.
   if (shownStaticPage() === null || document.hidden) return;

@@ -5,8 +5,7 @@ import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 import { splitOffer } from './side-offers.ts';
 import { crashOffer, cutOffer, pauseOffer } from './target-offers.ts';
 
-export const FAULT_TOOLS = ['crash', 'pause', 'cut', 'skew', 'partition'] as const;
-export type FaultTool = (typeof FAULT_TOOLS)[number];
+export type FaultTool = 'crash' | 'pause' | 'cut' | 'skew' | 'partition';
 
 /** A jump of the clock, µs, or a change of its rate, ppm. */
 export type ClockAmount = { readonly by: Micros } | { readonly ppm: number };

@@ -1,6 +1,5 @@
 /** A write or a read with a key, a value and a client of one's own. The form stays open for the next one. */
 
-import { ChevronUp } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { send } from '#strings/popover.ts';
 import * as strings from '#strings/tool-bar.ts';
@@ -20,26 +19,9 @@ const OPERATIONS = [
   { id: 'read', title: read },
 ] as const;
 
-function useOperations() {
+export function useOperations() {
   const { operations } = useSession(({ simulation }) => simulation.protocol);
   return OPERATIONS.filter(({ id }) => operations.includes(id));
-}
-
-export function RequestButton({ isOpen, onPress }: { readonly isOpen: boolean; readonly onPress: () => void }) {
-  return (
-    useOperations().length > 0 && (
-      <button
-        type="button"
-        className={styles.more}
-        aria-label={strings.chooseRequest}
-        title={strings.chooseRequest}
-        aria-expanded={isOpen}
-        onClick={onPress}
-      >
-        <ChevronUp size={16} aria-hidden="true" />
-      </button>
-    )
-  );
 }
 
 export function RequestForm({ onClose }: { readonly onClose: () => void }) {

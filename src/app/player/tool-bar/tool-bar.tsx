@@ -1,36 +1,22 @@
 /** The bar below the picture: the topic's actions, the faults as tools, and *Heal all*. Nothing in it ever shifts. */
 
-import { Clock, Ellipsis, HeartPulse, type LucideIcon, Scissors, Snowflake, Unlink, Zap } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/tool-bar.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { allows } from '../../../teach/lesson/figures-of-step.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { taskIn, useOpen } from '../../document/open/open.ts';
-import { playhead, session, useSession } from '../../document/session/session.ts';
+import { playhead, session, useScenario, useSession } from '../../document/session/session.ts';
 import { closePopover, offerFaultAt } from '../../document/session/ui.ts';
+import { controlsOf } from '../controls/controls-of.ts';
+import { pressAction } from '../controls/press-action.ts';
 import { editPoint, takeOffer } from '../offers/take-offer.ts';
 import { healAllOffers } from '../offers/target-offers.ts';
-import { FAULT_TOOLS, type FaultTool } from '../offers/tool-offers.ts';
+import type { FaultTool } from '../offers/tool-offers.ts';
 import { ArmedTool, applyTool, processesOf } from './armed-tool.tsx';
-import { RequestButton, RequestForm } from './request-form.tsx';
+import { ActionButtons, Bar, FaultButtons, RequestButton } from './bar-buttons.tsx';
+import { RequestForm, useOperations } from './request-form.tsx';
 import { StatusLine } from './status-line.tsx';
-import styles from './tool-bar.module.css';
-import { TopicActions } from './topic-actions.tsx';
-
-const ICONS: Readonly<Record<FaultTool, LucideIcon>> = {
-  crash: Zap,
-  pause: Snowflake,
-  cut: Unlink,
-  skew: Clock,
-  partition: Scissors,
-};
-
-/** *Pause* alone is the name of the button that halts time. */
-const NAMES: Readonly<Partial<Record<FaultTool, string>>> = {
-  crash: strings.crashAProcess,
-  pause: strings.pauseAProcess,
-};
 
 interface Armed {
   readonly tool: FaultTool | 'request';
@@ -58,15 +44,25 @@ export function ToolBar() {
     const isDone = armed?.tool === tool || (tool !== 'request' && applyTool(tool, first));
     setArmed(isDone ? undefined : { tool, first });
   };
+  const run = { scenario: useScenario(), protocol: useSession(({ simulation }) => simulation.protocol) };
+  const hasRequests = useOperations().length > 0 && may('workload');
+  const allowed = controlsOf(run).actions.filter((action) => may('request' in action ? 'workload' : 'faults'));
+  const actions = !isRecorded && (
+    <>
+      <ActionButtons run={run} actions={allowed} onPress={pressAction} />
+      {hasRequests && <RequestButton isOpen={armed?.tool === 'request'} onPress={() => press('request')} />}
+    </>
+  );
   return (
-    <fieldset ref={bar} className={styles.bar} aria-label={strings.tools} data-tool-bar>
-      <div className={styles.actions}>
-        {!isRecorded && <TopicActions only={(action) => may('request' in action ? 'workload' : 'faults')} />}
-        {!isRecorded && may('workload') && (
-          <RequestButton isOpen={armed?.tool === 'request'} onPress={() => press('request')} />
-        )}
-      </div>
-      {may('faults') && <FaultTools armed={armed?.tool} onPress={press} />}
+    <Bar ref={bar} actions={actions} data-tool-bar>
+      {may('faults') && (
+        <FaultButtons
+          armed={armed?.tool}
+          onPress={press}
+          onOther={(button) => offerFaultAt(playhead.now(), anchorOf(button))}
+          onHeal={healAll}
+        />
+      )}
       {armed === undefined ? (
         <StatusLine />
       ) : armed.tool === 'request' ? (
@@ -74,47 +70,7 @@ export function ToolBar() {
       ) : (
         <ArmedTool key={armed.tool} tool={armed.tool} first={armed.first} onClose={disarm} />
       )}
-    </fieldset>
-  );
-}
-
-interface FaultToolsProps {
-  readonly armed: Armed['tool'] | undefined;
-  readonly onPress: (tool: FaultTool) => void;
-}
-
-function FaultTools({ armed, onPress }: FaultToolsProps) {
-  return (
-    <div className={styles.faults}>
-      {FAULT_TOOLS.map((tool) => {
-        const Icon = ICONS[tool];
-        return (
-          <button
-            key={tool}
-            type="button"
-            aria-label={NAMES[tool]}
-            aria-expanded={tool === armed}
-            onClick={() => onPress(tool)}
-          >
-            <Icon size={16} aria-hidden="true" />
-            <span>{strings.TITLES[tool]}</span>
-          </button>
-        );
-      })}
-      <button
-        type="button"
-        className={styles.more}
-        aria-label={strings.otherFaults}
-        title={strings.otherFaults}
-        onClick={({ currentTarget }) => offerFaultAt(playhead.now(), anchorOf(currentTarget))}
-      >
-        <Ellipsis size={16} aria-hidden="true" />
-      </button>
-      <button type="button" className={styles.heal} title={strings.healAllHint} onClick={healAll}>
-        <HeartPulse size={16} aria-hidden="true" />
-        <span>{strings.healAll}</span>
-      </button>
-    </div>
+    </Bar>
   );
 }
 

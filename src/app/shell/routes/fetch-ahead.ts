@@ -13,7 +13,8 @@ export const importFailurePage = once(() => import('../../pages/failures/failure
 /** Errors are left to the route, which asks for the same files. */
 export function fetchAhead(): void {
   const hash = currentHash();
-  if (hash.length <= '#/'.length) return void Promise.allSettled([importModule('raft')]);
+  if (hash.length <= '#/'.length)
+    return void Promise.allSettled([importModule('raft'), import('../../player/tool-bar/tool-bar.tsx')]);
   const [, version, kind, id = '', path = ''] =
     /^#(v\d+)?\/(?:(topic|failure|lesson)\/)?([a-z0-9-]+)(\/[a-z0-9-]+)?/.exec(hash) ?? [];
   const protocol = kind === 'failure' ? undefined : importModule(id);
