@@ -6,7 +6,7 @@ import { lagsTooFar, rateOf, whileClocksAgree } from '../../../core/check/clock-
 import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
-import { highestOf, lowestOf } from '../../../core/sim/define/options.ts';
+import { highestOf, lowestOf, rangeOf } from '../../../core/sim/define/options.ts';
 import { allConnected } from '../../../core/sim/define/reach.ts';
 import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../../core/sim/define.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
@@ -101,7 +101,10 @@ const convergesInTime: Claim<{ readonly since: number }> = {
   conclude({ since }, world) {
     const { processes } = world;
     const longest = highestOf(world, 'electionTimeout');
-    if (!allConnected(world) || world.now - since < QUIET * longest) return undefined;
+    // One server with a longer timeout of its own delays only the finding that a replica stays behind.
+    const common = rangeOf(world.option('electionTimeout'))[1];
+    const usual = world.optionValues('electionTimeout').some((one) => rangeOf(one)[1] === common) ? common : longest;
+    if (!allConnected(world) || world.now - since < QUIET * usual) return undefined;
     // Without an entry of its own term a leader cannot commit what older terms have left (§8).
     const stuck = processes.some((process) => {
       const { log, term } = contextOf(world, process);
@@ -113,7 +116,7 @@ const convergesInTime: Claim<{ readonly since: number }> = {
     const members = configurationAt(contextOf(world, processes[applied.indexOf(most)] ?? ''), most);
     const behind = processes.find((process, place) => applied[place] !== most && isVoter(members, process));
     if (behind === undefined) return upheld(bilingual(strings.allApplied, most));
-    return broken([], bilingual(strings.staysBehind, behind));
+    return world.now - since < QUIET * longest ? undefined : broken([], bilingual(strings.staysBehind, behind));
   },
 };
 
