@@ -1,11 +1,13 @@
 /** Evaluates `build-time-data.ts`, so that the page gets that data without loading every protocol. */
 import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
+import { keptIn } from '../src/core/base/memoize.ts';
 import { patchOf } from '../src/strings/patch.ts';
 import { SHORT_CLASS_NAMES } from './class-names.ts';
 import { guestSource } from './guest-source.ts';
-import { oneLanguage } from './languages/plugin.ts';
+import { languageInAddress } from './languages/plugin.ts';
 
 export function contents(code: string): Plugin {
   return {
@@ -44,28 +46,31 @@ export async function contentsPatch(code: string): Promise<unknown> {
 
 type Data = typeof import('./build-time-data.ts');
 
-const computed = new Map<string, Promise<Data>>();
-
 async function contentsIn(code: string): Promise<unknown> {
   const { contents, heads } = await dataIn(code);
   return { contents, heads };
 }
 
 function dataIn(code: string): Promise<Data> {
-  const data =
-    computed.get(code) ?? importIn<Data>(fileURLToPath(new URL('build-time-data.ts', import.meta.url)), code);
-  computed.set(code, data);
-  return data;
+  return importIn<Data>(fileURLToPath(new URL('build-time-data.ts', import.meta.url)), code);
 }
 
-/** Builds and imports a module in the language `code`. */
+const bundles = new Map<string, Promise<string>>();
+
+/** Imports a module in the language `code`. All languages share one bundle. */
 export async function importIn<Module>(file: string, code: string): Promise<Module> {
-  // Inside node_modules, so that its imports resolve. Unique per build, because Node caches imported modules.
-  const outDir = `node_modules/.cache/lightcone/contents/${code}-${process.pid}-${performance.now()}`;
+  return import(`${await keptIn(bundles, file, bundle)}?${code}`);
+}
+
+/** Returns the bundle's address. */
+async function bundle(file: string): Promise<string> {
+  // Inside node_modules, so that its imports resolve.
+  const outDir = resolve(`node_modules/.cache/lightcone/contents/${process.pid}-${performance.now()}`);
+  process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
   await build({
     configFile: false,
     logLevel: 'error',
-    plugins: [oneLanguage(code), guestSource()],
+    plugins: [languageInAddress(), guestSource()],
     css: SHORT_CLASS_NAMES,
     build: {
       outDir,
@@ -74,7 +79,5 @@ export async function importIn<Module>(file: string, code: string): Promise<Modu
       rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'module.js' } },
     },
   });
-  const module = await import(pathToFileURL(`${outDir}/module.js`).href);
-  rmSync(outDir, { recursive: true });
-  return module;
+  return pathToFileURL(`${outDir}/module.js`).href;
 }

@@ -9,7 +9,7 @@ import { median, newPage, slowDown, untilDrawn } from './browser.mjs';
 const RUN = 'raft/leader-crashes';
 /** A process in the lab's figure, and the figure in the HTML of a real page. */
 const PROCESS = 'svg [data-key][data-process]';
-const FIGURE = `${PROCESS}, [data-first-picture]`;
+const FIGURE = `${PROCESS}, :root:not([data-skips-page]) [data-first-picture]`;
 const SAMPLE_SIZE = 20;
 /** A shorter move is not seen, px. */
 const LEAST_MOVE = 2;

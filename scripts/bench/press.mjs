@@ -4,17 +4,16 @@ import { median, newPage, slowDown, untilPainted } from './browser.mjs';
 const LINKS = { 'front page': '', topic: '#/topic/chain' };
 /** The fault's row in the history. A checkout without a history has an effect instead. */
 const ROW = ':is([role="log"] [data-kind="fault"], [data-testid="effect"])';
-const WATCHED_MS = 4000;
 const AFTERMATH_MS = 2500;
 
 export async function press({ browser, address }) {
   const figures = {};
   for (const [name, link] of Object.entries(LINKS)) {
     const page = await newPage(browser);
+    // Slow from the start: a page that has first played at full speed has compiled and computed what a first edit needs.
+    await slowDown(page);
     await page.goto(address + link);
     await page.locator('[data-moment]').first().waitFor();
-    await page.waitForTimeout(WATCHED_MS);
-    await slowDown(page);
     for (const [what, ms] of Object.entries(await timed(page, 1, 'Crash'))) figures[`${name}: ${what}, ms`] = ms;
     await page.close();
   }

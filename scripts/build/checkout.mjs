@@ -12,7 +12,15 @@ export async function runCommand(args) {
   await main(args, { folder, build, buildSingleFile });
 }
 
-async function build() {
+let pageBuild;
+
+/** Builds the page unless it is up to date. `npm start` begins this while the command is still being bundled. */
+export function build() {
+  pageBuild ??= buildIfOutdated();
+  return pageBuild;
+}
+
+async function buildIfOutdated() {
   const built = modified('index.html');
   if (statSources(PAGE_SOURCES).every(({ mtimeMs }) => mtimeMs <= built)) return;
   process.stderr.write('Building the lab. This takes about half a minute, once after each change.\n');

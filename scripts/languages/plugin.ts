@@ -46,15 +46,25 @@ export function keyedTexts(): Plugin {
 export function oneLanguage(language: string): Plugin | undefined {
   if (language === 'en') return undefined;
   if (!languageCodes().includes(language)) throw new Error(`src/strings has no language "${language}"`);
+  return withCatalog(() => `createCatalog(${asCode(collect(language))})`);
+}
+
+/** For a module that Node imports once for each language, as in `module.js?es`. */
+export function languageInAddress(): Plugin {
+  const catalogs = () => languageCodes().map((code) => `'?${code}': () => createCatalog(${asCode(collect(code))})`);
+  return withCatalog(() => `({ ${catalogs().join()} })[new URL(import.meta.url).search]?.()`);
+}
+
+function withCatalog(expression: () => string): Plugin {
   const catalog = () => `
     import { createCatalog } from './create-catalog.ts';
     export const languages = [];
     export async function loadLanguage() {}
     export async function fetchLanguage() {}
     export async function loadLessonTexts() {}
-    export const catalog = createCatalog(${asCode(collect(language))});`;
+    export const catalog = ${expression()};`;
   return {
-    name: 'lightcone-one-language',
+    name: 'lightcone-fixed-catalog',
     enforce: 'pre',
     load: (id) => (CATALOG.test(id) ? catalog() : keyedFile(id)),
   };
