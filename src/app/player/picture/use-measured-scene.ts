@@ -1,6 +1,8 @@
 /** Finds a scene's room at once, and has the run's own needs measured later. Neither happens during a drag. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { memoize } from '../../../core/base/memoize.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import type { MeasuredScene } from '../../../draw/scene/needs/measured-scene.ts';
 import type { SpaceNeeds } from '../../../draw/scene/needs/space-needs.ts';
@@ -29,8 +31,9 @@ export function useMeasuredScene({ simulation, world, figure, formOf, isDragged 
   const settled = useRef(simulation.scenario);
   if (!isDragged) settled.current = simulation.scenario;
   const source = world.isHeld || sourceOf(settled.current);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the room stays the same while the run grows
-  const room = useMemo(() => roomOf(formOf, simulation, figure), [cast, source, protocol]);
+  const settings = settingsText(settled.current);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the room stays the same while the run grows, and after a press
+  const room = useMemo(() => roomOf(formOf, simulation, figure), [cast, settings, protocol]);
   const [known, setKnown] = useState<{ readonly cast: string; readonly own: SpaceNeeds }>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a measurement reads the whole run, however far it has come
   useEffect(() => {
@@ -45,6 +48,12 @@ export function useMeasuredScene({ simulation, world, figure, formOf, isDragged 
   const own = known?.cast === cast ? known.own : undefined;
   return useMemo(() => ({ room, own }), [room, own]);
 }
+
+/** The scenario without what a press can add. */
+const settingsText = memoize((scenario: Scenario): string => {
+  const workload = scenario.workload.filter(({ when }) => !('at' in when));
+  return JSON.stringify({ ...scenario, workload, faults: [], duration: 0 });
+});
 
 /** Thrown in an update, it reaches the nearest error boundary. */
 function rethrow(error: unknown): never {
