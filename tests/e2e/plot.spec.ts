@@ -7,6 +7,15 @@ const rows = (page) => page.locator('[data-plot]').getByRole('slider');
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const finished = (page) => expect(page.locator('[data-plot="whole"]').first()).toBeVisible({ timeout: 60_000 });
 
+test('the choice of views does not cover a plot’s sentence', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`./${LINK}`);
+  await finished(page);
+  const words = await sentence(page).boundingBox();
+  const choice = await page.getByRole('radio', { name: 'Figure', exact: true }).boundingBox();
+  expect(words.x + words.width).toBeLessThanOrEqual(choice.x);
+});
+
 test('a plot is changed, read by keyboard, saved as CSV, and kept over a reload', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes');
   await tool(page, 'Many runs');
