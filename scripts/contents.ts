@@ -1,13 +1,13 @@
 /** Evaluates `build-time-data.ts`, so that the page gets that data without loading every protocol. */
-import { rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build, type Plugin } from 'vite';
+import { build, type Plugin, type Rolldown } from 'vite';
 import { keptIn } from '../src/core/base/memoize.ts';
 import { patchOf } from '../src/strings/patch.ts';
 import { SHORT_CLASS_NAMES } from './class-names.ts';
 import { guestSource } from './guest-source.ts';
-import { languageInAddress } from './languages/plugin.ts';
+import { anyLanguage } from './languages/plugin.ts';
 
 export function contents(code: string): Plugin {
   return {
@@ -51,33 +51,34 @@ async function contentsIn(code: string): Promise<unknown> {
   return { contents, heads };
 }
 
+const computed = new Map<string, Promise<Data>>();
+
 function dataIn(code: string): Promise<Data> {
-  return importIn<Data>(fileURLToPath(new URL('build-time-data.ts', import.meta.url)), code);
+  return keptIn(computed, code, () => importIn(fileURLToPath(new URL('build-time-data.ts', import.meta.url)), code));
 }
 
 const bundles = new Map<string, Promise<string>>();
 
 /** Imports a module in the language `code`. All languages share one bundle. */
 export async function importIn<Module>(file: string, code: string): Promise<Module> {
-  return import(`${await keptIn(bundles, file, bundle)}?${code}`);
+  const text = await keptIn(bundles, file, bundle);
+  // Inside node_modules, so that its imports resolve. Unique, because Node caches imported modules.
+  const copy = `node_modules/.cache/lightcone/contents/${code}-${process.pid}-${performance.now()}.mjs`;
+  mkdirSync(dirname(copy), { recursive: true });
+  writeFileSync(copy, `const CHOSEN_LANGUAGE = '${code}';\n${text}`);
+  const module = await import(pathToFileURL(copy).href);
+  rmSync(copy);
+  return module;
 }
 
-/** Returns the bundle's address. */
 async function bundle(file: string): Promise<string> {
-  // Inside node_modules, so that its imports resolve.
-  const outDir = resolve(`node_modules/.cache/lightcone/contents/${process.pid}-${performance.now()}`);
-  process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
-  await build({
+  const result = await build({
     configFile: false,
     logLevel: 'error',
-    plugins: [languageInAddress(), guestSource()],
+    plugins: [anyLanguage(), guestSource()],
     css: SHORT_CLASS_NAMES,
-    build: {
-      outDir,
-      copyPublicDir: false,
-      ssr: file,
-      rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'module.js' } },
-    },
+    build: { write: false, ssr: file, rolldownOptions: { output: { codeSplitting: false } } },
   });
-  return pathToFileURL(`${outDir}/module.js`).href;
+  // One entry without watching gives one output.
+  return (result as Rolldown.RolldownOutput).output[0].code;
 }

@@ -49,10 +49,10 @@ export function oneLanguage(language: string): Plugin | undefined {
   return withCatalog(() => `createCatalog(${asCode(collect(language))})`);
 }
 
-/** For a module that Node imports once for each language, as in `module.js?es`. */
-export function languageInAddress(): Plugin {
-  const catalogs = () => languageCodes().map((code) => `'?${code}': () => createCatalog(${asCode(collect(code))})`);
-  return withCatalog(() => `({ ${catalogs().join()} })[new URL(import.meta.url).search]?.()`);
+/** For a bundle that serves each language. A constant `CHOSEN_LANGUAGE` must be put before it. */
+export function anyLanguage(): Plugin {
+  const catalogs = () => languageCodes().map((code) => `'${code}': () => createCatalog(${asCode(collect(code))})`);
+  return withCatalog(() => `({ ${catalogs().join()} })[CHOSEN_LANGUAGE]?.()`);
 }
 
 function withCatalog(expression: () => string): Plugin {
