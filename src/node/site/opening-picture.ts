@@ -33,7 +33,7 @@ const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
 };
 /** What a lesson takes from the picture: with a sentence, without one, and on a phone, where it has none but its text. */
 const LESSON = { sentence: 114, views: 82, phoneText: 70 };
-/** What the front page's heading takes from the picture on a phone, less what its header without a title saves, px. */
+/** On a phone, the front page's picture is this much lower than a run's, because the heading stands above it, px. */
 const PHONE_HEADING = 100;
 /** The flaws' text: the room beside it, and its heights. */
 const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };

@@ -40,10 +40,7 @@ export function inheritedValue(
 
 /** Empty if no process has options of its own. */
 export const optionsByProcess = memoize(
-  (
-    protocol: Protocol,
-    scenario: Values & Pick<Scenario, 'processes' | 'clients'>,
-  ): Readonly<Record<ProcessId, Options>> => {
+  (protocol: Protocol, scenario: Values & Cast): Readonly<Record<ProcessId, Options>> => {
     const everyone =
       Object.keys(scenario.processOptions).length === 0 ? [] : [...scenario.processes, ...scenario.clients];
     return Object.fromEntries(everyone.map((process) => [process, resolveOptions(protocol, scenario, process)]));

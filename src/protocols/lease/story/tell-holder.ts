@@ -6,6 +6,7 @@ import {
   type AtEvent,
   type AtStep,
   type Occasion,
+  optionsGiven,
   type ProcessId,
   type Telling,
   tellObstacles,
@@ -83,7 +84,7 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
 
 /** A holder stops one safety margin before the end. */
 function tellEnd({ who, scenario, decided }: Occasion): Words {
-  const margin = Number(scenario.processOptions[who]?.margin ?? scenario.options.margin ?? 0);
+  const margin = Number(optionsGiven(scenario, who).margin ?? 0);
   const { now = 0, validUntil = 0 } = decided(stillValid)?.facts ?? {};
   return now >= validUntil && now < validUntil + margin
     ? say`its lease ends within its safety margin of ${lengthText(margin)}`

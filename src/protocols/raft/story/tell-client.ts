@@ -76,7 +76,7 @@ function howServed(at: Occasion, reply: EventId): { text: Words; sends?: readonl
   if (serve?.name !== 'serve') return undefined;
   const server = serve.process;
   // Only a lease needs the server's state, which takes a replay for each read.
-  const reads = String(scenario.processOptions[server]?.reads ?? scenario.options.reads);
+  const reads = String(scenario.options.reads);
   const answers = scenario.processes
     .filter((id) => id !== server)
     .flatMap(
