@@ -12,6 +12,7 @@ import { lazy } from '../../../views/ui/lazy.tsx';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { typeQuestion, useLinkQuestion } from '../../document/session/link-question.ts';
 import { session, useSession } from '../../document/session/session.ts';
+import { AfterPicture } from '../../player/frame/after-picture.tsx';
 import { WordsField } from '../../player/marks/words-field.tsx';
 import { useShownFigure } from '../../player/picture/watching.ts';
 import { CopyField, KeepLanguage, NoAddress, SelectField } from './fields.tsx';
@@ -43,7 +44,14 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
       {lesson === undefined && <Words />}
       <div className={styles.beside}>
         <div className={styles.preview}>
-          {lesson === undefined ? <RunPreview at={place} /> : <StepPreview lesson={lesson.lesson} step={place ?? 0} />}
+          {/* The preview loads every kind of figure, so the link is painted first. */}
+          <AfterPicture>
+            {lesson === undefined ? (
+              <RunPreview at={place} />
+            ) : (
+              <StepPreview lesson={lesson.lesson} step={place ?? 0} />
+            )}
+          </AfterPicture>
         </div>
         <LinkCode link={link} />
       </div>
