@@ -1,6 +1,6 @@
 /**
- * Makes the first load a small entry and one large file, `lab`, which are fetched together. It has the
- * player's picture. The parts around it, and the lower part of the column, are two more files (docs/dev/adr/responsiveness.md).
+ * Makes the first load a small entry and `lab`, which has the player's picture. They are fetched together.
+ * The parts around it, and the lower part of the column, are two more files (docs/dev/adr/responsiveness.md).
  */
 
 import { basename, resolve } from 'node:path';
@@ -28,6 +28,11 @@ const FILES = {
   // Protocols that are built on Raft need neither its claims nor its story.
   'raft-server': 'src/protocols/raft/algorithm/machine.ts',
 };
+/**
+ * React and these parts of `lab` are files of their own, so that a browser compiles them at the same time. A part
+ * imports only earlier ones.
+ */
+const PARTS_OF_LAB = { kernel: '/src/core/', narrator: '/src/story/', shapes: '/src/draw/' };
 /** The front page loads it later. The helpers that it shares with other protocols go into `lab`. */
 const RAFT = 'src/protocols/raft/index.ts';
 /** `index.html` has these buttons, so it needs their styles. */
@@ -41,7 +46,8 @@ export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
   const input = { index: 'index.html', lab: FILES.lab };
   const fileOf = new Map<string, string>();
-  const groups = Object.keys(FILES).map((name) => ({ name, test: (id: string) => fileOf.get(id) === name }));
+  const names = [...new Set(['index', 'react', ...Object.keys(PARTS_OF_LAB), ...Object.keys(FILES)])];
+  const groups = names.map((name) => ({ name, test: (id: string) => fileOf.get(id) === name }));
   return {
     name: 'lightcone-first-load',
     apply: 'build',
@@ -58,16 +64,18 @@ export function firstLoad(): Plugin {
       const styles = [FILES['around-picture'], FILES.column, BAR]
         .flatMap(importedBy)
         .filter((id) => id.endsWith('.css'));
+      for (const id of this.getModuleIds()) if (id.endsWith('/react-dom/client.js')) fileOf.set(id, 'react');
       const more: Record<string, readonly string[]> = { index: importedBy(SAY), lab: [...shared, ...styles] };
       for (const [name, path] of Object.entries(FILES))
-        for (const id of [...importedBy(path), ...(more[name] ?? [])]) if (!fileOf.has(id)) fileOf.set(id, name);
+        for (const id of [...importedBy(path), ...(more[name] ?? [])])
+          if (!fileOf.has(id)) fileOf.set(id, name === 'lab' ? partOfLab(id) : name);
     },
     generateBundle: {
       order: 'post',
       handler(_, bundle) {
         for (const file of Object.values(bundle)) {
           if (file.type !== 'chunk') continue;
-          if (file.name in FILES) file.code = COMPILE_HINT + file.code;
+          if (names.includes(file.name)) file.code = COMPILE_HINT + file.code;
           if (file.isDynamicEntry) file.code += indirectImports(file, bundle);
         }
       },
@@ -84,6 +92,10 @@ export function firstLoad(): Plugin {
       return html.replace('</title>', `</title>${links.join('')}`);
     },
   };
+}
+
+function partOfLab(id: string): string {
+  return Object.entries(PARTS_OF_LAB).find(([, folder]) => id.includes(folder))?.[0] ?? 'lab';
 }
 
 /** A browser finds the imports of an import one round trip later, unless the first file names them too. */
