@@ -72,7 +72,7 @@ async function watch() {
     const at = performance.now();
     if (document.querySelector('[data-moment]')) seen.moments ??= at;
     if (Number.parseFloat(document.querySelector('[data-testid="time"]')?.textContent) > 0) seen.moved ??= at;
-    const now = document.querySelector('[data-strip] [style*="scaleX"]')?.style.transform;
+    const now = document.querySelector('[data-strip] [style*="translateX"]')?.style.transform;
     if (seen.moved !== undefined && now !== place) seen.frames.push({ at, ms: at - last });
     [last, place] = [at, now];
   }
