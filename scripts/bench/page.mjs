@@ -133,9 +133,7 @@ export function forEachRun(measure, view = 'Both', names = Object.keys(RUNS)) {
       const page = await newPage(browser);
       await page.goto(address + RUNS[size]);
       await page.getByTestId('moment').getByRole('button').waitFor({ timeout: 120_000 });
-      // Older releases always show both the figure and the timeline.
-      const choice = page.getByRole('radio', { name: view });
-      if (await choice.isVisible()) await choice.click();
+      await page.getByRole('radio', { name: view }).click();
       await page.locator('[data-fault="0"]').waitFor();
       await slowDown(page);
       for (const [name, value] of Object.entries(await measure(page))) figures[`${size} run: ${name}`] = value;
