@@ -9,6 +9,7 @@ import { keyedTexts, languages } from './scripts/languages/plugin.ts';
 import { leanPdf } from './scripts/lean-pdf.ts';
 import { licenses } from './scripts/licenses.ts';
 import { offline } from './scripts/offline.ts';
+import { OLDEST_BROWSERS } from './scripts/oldest-browsers.ts';
 import { contentSecurityPolicy } from './scripts/security.ts';
 
 const notices = licenses();
@@ -37,7 +38,7 @@ export default defineConfig({
   css: SHORT_CLASS_NAMES,
   worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },
   build: {
-    target: 'es2024',
+    target: OLDEST_BROWSERS,
     sourcemap: false,
     chunkSizeWarningLimit: 1000,
     // Never inline fonts: most pages need few of them, and the security policy forbids `data:` fonts.

@@ -9,22 +9,19 @@ const PORT = process.env.LIGHTCONE_TEST_PORT ?? 4319;
 /** Calls `drive` with a page at `address`. `options` are those of Playwright's `newPage`. */
 export async function withPage(address, options, drive) {
   execFileSync('node', ['scripts/find-browser.mjs'], { stdio: 'inherit' });
-  const browser = await chromium.launch(JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')));
-  const server = spawn('node', ['scripts/serve.mjs', `--port=${PORT}`], { stdio: ['ignore', 'pipe', 'inherit'] });
-  try {
-    await once(server.stdout, 'data', { signal: AbortSignal.timeout(180_000) });
-    const page = await browser.newPage({
-      ...options,
-      locale: 'en',
-      reducedMotion: 'reduce',
-      serviceWorkers: 'block',
-    });
-    await page.goto(`http://localhost:${PORT}/${address}`);
-    await drive(page);
-  } finally {
-    server.kill();
-    await browser.close();
-  }
+  await using browser = await chromium.launch(
+    JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')),
+  );
+  using server = spawn('node', ['scripts/serve.mjs', `--port=${PORT}`], { stdio: ['ignore', 'pipe', 'inherit'] });
+  await once(server.stdout, 'data', { signal: AbortSignal.timeout(180_000) });
+  const page = await browser.newPage({
+    ...options,
+    locale: 'en',
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+  });
+  await page.goto(`http://localhost:${PORT}/${address}`);
+  await drive(page);
 }
 
 /** Runs in the page. A screenshot has no pointer of its own. */

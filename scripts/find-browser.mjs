@@ -54,14 +54,10 @@ async function works(find) {
     const candidate = await find();
     const launch = typeof candidate === 'string' ? { executablePath: candidate } : candidate;
     if (launch === undefined || !existsSync(launch.executablePath)) return undefined;
-    const browser = await chromium.launch({ ...launch, args: ARGS });
-    try {
-      const page = await browser.newPage();
-      await page.setContent('<p id="here">runs</p>');
-      return (await page.textContent('#here')) === 'runs' ? { ...launch, args: ARGS } : undefined;
-    } finally {
-      await browser.close();
-    }
+    await using browser = await chromium.launch({ ...launch, args: ARGS });
+    const page = await browser.newPage();
+    await page.setContent('<p id="here">runs</p>');
+    return (await page.textContent('#here')) === 'runs' ? { ...launch, args: ARGS } : undefined;
   } catch {
     return undefined;
   }

@@ -1,8 +1,10 @@
 /** Builds `sw.js` from `src/app/shell/offline/service-worker` and the list of the lab's files. */
+
 import { globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { assetsIn, type Build, digestOf, PAGE } from '../src/app/shell/offline/service-worker/build.ts';
+import { OLDEST_BROWSERS } from './oldest-browsers.ts';
 
 type Files = ReadonlyMap<string, string | Buffer>;
 
@@ -29,7 +31,7 @@ export async function workerSource(files: Files): Promise<string> {
     define: { LIGHTCONE_BUILD: JSON.stringify(await describe(files)) },
     build: {
       write: false,
-      target: 'es2024',
+      target: OLDEST_BROWSERS,
       rolldownOptions: { input: 'src/app/shell/offline/service-worker/main.ts', output: { format: 'iife' } },
     },
   });

@@ -8,6 +8,7 @@ import { guestSource } from './guest-source.ts';
 import { keyedTexts, oneLanguage } from './languages/plugin.ts';
 import { leanPdf } from './lean-pdf.ts';
 import { licenses } from './licenses.ts';
+import { OLDEST_BROWSERS } from './oldest-browsers.ts';
 import { singleFile, workersInside } from './single-file.ts';
 
 /** One file has one language. */
@@ -41,7 +42,7 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: {
-    target: 'es2024',
+    target: OLDEST_BROWSERS,
     // Keep the normal build in `dist`. It fetches this file to export a lesson.
     emptyOutDir: false,
     copyPublicDir: false,

@@ -27,7 +27,7 @@ async function buildPage() {
 
 /** Declares the library's entry, then each file that a declaration imports. Most of the sources are never reached. */
 async function buildTypes() {
-  const options = ['--ignoreConfig', '--noCheck', '--noResolve', '--target', 'es2024', '--rootDir', 'src'];
+  const options = ['--ignoreConfig', '--noCheck', '--noResolve', '--target', 'es2025', '--rootDir', 'src'];
   const output = ['--declaration', '--emitDeclarationOnly', '--isolatedDeclarations', '--outDir', 'lib/types'];
   const files = new Set([join('node', 'api', 'index.ts')]);
   for (const file of files) {

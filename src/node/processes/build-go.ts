@@ -56,22 +56,18 @@ export async function buildGo(path: string): Promise<Result<GoBuild, string>> {
 }
 
 async function build(path: string, folder: string, sources: readonly Source[]): Promise<Result<GoBuild, string>> {
-  const scratch = openScratch();
-  try {
-    const output = join(scratch.folder, 'node.wasm');
-    const problem = await compile(goIn(folder, scratch), path, path === folder, sources, output);
-    const programs = sources.filter(({ text }) => MAIN.test(text)).map(({ name }) => name);
-    if (problem?.includes('redeclared') && programs.length > 1)
-      return fail(
-        `The folder ${folder} has several programs. Give one file to --bin: ${programs.slice(0, MAX_SUGGESTIONS).join(', ')}.`,
-      );
-    if (problem !== undefined) return fail(problem);
-    const bytes = await readFile(output);
-    if (!isWasm(bytes)) return fail(`The Go files in ${folder} are not "package main". ${await suggestion(folder)}`);
-    return ok({ bytes, notes: sources.some(({ text }) => text.includes('os.Getpid()')) ? [SAME_PID] : [] });
-  } finally {
-    scratch.close();
-  }
+  using scratch = openScratch();
+  const output = join(scratch.folder, 'node.wasm');
+  const problem = await compile(goIn(folder, scratch), path, path === folder, sources, output);
+  const programs = sources.filter(({ text }) => MAIN.test(text)).map(({ name }) => name);
+  if (problem?.includes('redeclared') && programs.length > 1)
+    return fail(
+      `The folder ${folder} has several programs. Give one file to --bin: ${programs.slice(0, MAX_SUGGESTIONS).join(', ')}.`,
+    );
+  if (problem !== undefined) return fail(problem);
+  const bytes = await readFile(output);
+  if (!isWasm(bytes)) return fail(`The Go files in ${folder} are not "package main". ${await suggestion(folder)}`);
+  return ok({ bytes, notes: sources.some(({ text }) => text.includes('os.Getpid()')) ? [SAME_PID] : [] });
 }
 
 /** Returns the problem, if there is one. */

@@ -15,7 +15,7 @@ export interface Scratch {
   /** Sends the signal to the child and to every process that it started. */
   signal(child: Child, signal: NodeJS.Signals): void;
   /** Kills all children and removes the folder. */
-  close(): void;
+  [Symbol.dispose](): void;
 }
 
 const IS_WINDOWS = process.platform === 'win32';
@@ -58,7 +58,7 @@ export function openScratch(): Scratch {
   for (const signal of FATAL_SIGNALS) process.on(signal, die);
   return {
     folder,
-    close,
+    [Symbol.dispose]: close,
     spawn(file, args, options) {
       const child = spawnPiped(file, args, { cwd: folder, ...options, detached: !IS_WINDOWS }, folder);
       const { pid } = child;

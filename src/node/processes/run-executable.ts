@@ -49,7 +49,7 @@ export async function runExecutable(
     await sleep(LAST_LOG_MS);
     await Promise.all([...nodes].map(async ([id, node]) => diagnoses.set(id, await node.diagnose())));
   } finally {
-    scratch.close();
+    scratch[Symbol.dispose]();
     for (const node of nodes.values()) node.disconnect();
   }
   return withDiagnosis(run.result(), diagnoses);

@@ -7,6 +7,6 @@ export function splitAtNames(text: string, names: readonly string[]): readonly s
   const patterns = spellings
     .filter((name) => name !== '')
     .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    .map(RegExp.escape);
   return patterns.length === 0 ? [text] : text.split(new RegExp(`(?<!\\w)(${patterns.join('|')})(?!\\w)`));
 }

@@ -14,7 +14,7 @@ function patternOf({ protocol, scenario }: Simulation): string {
     .map((id) => displayName(protocol, scenario, id))
     .filter((name) => /\W/.test(name) && name.length <= LONGEST_NAME)
     .sort((a, b) => b.length - a.length);
-  return [TIME, ...names.map((name) => name.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&'))].join('|');
+  return [TIME, ...names.map(RegExp.escape)].join('|');
 }
 
 /** A long history has many texts, and the session changes in every frame. They follow this store instead. */

@@ -30,7 +30,7 @@ export function fetchAhead(): void {
   ]);
 }
 
-/** The address of a lesson or a failure does not name its protocol. */
+/** Without a protocol, as for a famous failure, any form may be needed. */
 function formsFor(protocol: string | undefined, path: string): readonly (() => Promise<unknown>)[] {
   if (protocol === undefined) return Object.values(FORM_FILES);
   const name = FIRST_FORMS.get(protocol + path) ?? FIRST_FORMS.get(protocol);

@@ -2,7 +2,6 @@
 import { Inflate, strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { MAX_CODE_BYTES } from '../limits.ts';
-import { ALPHABET } from './packing.ts';
 
 /** Deflate expands at most about a thousandfold, so one piece gives at most a megabyte between two checks of the limit. */
 const PIECE_BYTES = 1024;
@@ -10,14 +9,12 @@ const PIECE_BYTES = 1024;
 /** `too long`: it holds more than `maxBytes`. Characters of the alphabet after the end of the stream are ignored. */
 export function unpackCode(packed: string, maxBytes = MAX_CODE_BYTES): Result<string, 'damaged' | 'too long'> {
   // Deflate adds a few bytes at most: what comes later is not part of a text within the limit.
-  const digits = Array.from(packed.slice(0, 2 * maxBytes), (character) => ALPHABET.indexOf(character));
-  if (digits.length < 2 || digits.includes(-1)) return fail('damaged');
-  const bytes = new Uint8Array(Math.floor((digits.length * 3) / 4));
-  for (let index = 0; index < bytes.length; index += 1) {
-    const first = Math.floor((index * 4) / 3);
-    const pair = ((digits[first] ?? 0) << 6) | (digits[first + 1] ?? 0);
-    bytes[index] = pair >> (4 - 2 * (index % 3));
-  }
+  const digits = packed.slice(0, 2 * maxBytes);
+  if (!/^[\w-]{2,}$/.test(digits)) return fail('damaged');
+  // One character after the last group of four holds no whole byte.
+  const bytes = Uint8Array.fromBase64(digits.length % 4 === 1 ? digits.slice(0, -1) : digits, {
+    alphabet: 'base64url',
+  });
   const text = new Uint8Array(maxBytes);
   let length = 0;
   const inflater = new Inflate((piece) => {

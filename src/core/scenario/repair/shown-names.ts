@@ -17,7 +17,7 @@ export function titlesOf(titled: readonly { readonly id: string; readonly title:
 export function withIds(text: string, names: ShownNames, before = '', after = ''): string {
   if (names.length === 0) return text;
   const longestFirst = [...new Set(names.map(([shown]) => shown))].sort((a, b) => b.length - a.length);
-  const choices = longestFirst.map((shown) => shown.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/['’]/g, "['’]"));
+  const choices = longestFirst.map((shown) => shown.split(/['’]/).map(RegExp.escape).join("['’]"));
   const pattern = String.raw`(?<=${before})(?<![\p{L}\p{N}"])(?:${choices.join('|')})(?![\p{L}\p{N}])(?=${after})`;
   return text.replace(new RegExp(pattern, 'giu'), (found) => {
     const isFound = (name: string) => folded(name) === folded(found);

@@ -47,7 +47,7 @@ function known(meaning: Meaning): Finder {
 }
 
 function byKey(key: string): Finder {
-  const pattern = new RegExp(BEFORE_KEY + escaped(key) + AFTER_KEY, 'gi');
+  const pattern = new RegExp(BEFORE_KEY + RegExp.escape(key) + AFTER_KEY, 'gi');
   return ({ text }) => {
     const end = endOf(pattern, text, 0);
     const value = end === undefined ? undefined : valueAt(text, end);
@@ -75,7 +75,7 @@ function isAt(token: Token, place: Partial<Place>): boolean {
 
 function byPhrase(words: readonly string[], at: number, beginsMessage: boolean): Finder {
   // Most lines lack one of the words, and need not be taken apart.
-  const needed = words.filter((word) => !/[#<]/.test(word)).map((word) => new RegExp(escaped(word), 'i'));
+  const needed = words.filter((word) => !/[#<]/.test(word)).map((word) => new RegExp(RegExp.escape(word), 'i'));
   return (line) => {
     if (!needed.every((word) => word.test(line.text))) return undefined;
     const tokens = tokensOf(line);
@@ -86,8 +86,4 @@ function byPhrase(words: readonly string[], at: number, beginsMessage: boolean):
     const token = start < 0 || (beginsMessage && start > 0) ? undefined : tokens[start + at];
     return token && { from: token.from, to: token.to, start: tokens[start]?.from ?? 0 };
   };
-}
-
-function escaped(word: string): string {
-  return word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

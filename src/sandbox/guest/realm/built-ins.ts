@@ -16,8 +16,8 @@ export function meterBuiltIns(): void {
   meterCollections();
   meterArrays();
   // Iterator helpers are newer than ES2023, and would loop without counting steps.
-  const helpers = get(globalThis, 'Iterator').prototype;
-  for (const name of ownKeys(helpers)) if (typeof name === 'string') delete helpers[name];
+  const helpers = Iterator.prototype;
+  for (const name of ownKeys(helpers)) if (typeof name === 'string') Reflect.deleteProperty(helpers, name);
 }
 
 function meterArrays(): void {
