@@ -11,7 +11,7 @@ import { loaded } from '../../../protocols/loading.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { listedTitle } from '../../../story/title.ts';
 import { subjectOf } from '../catalog/read-subject.ts';
-import type { Content, SavedRun } from './runs-database.ts';
+import type { Content, SavedRun } from './stash.ts';
 
 /** Loads the protocols that the text needs, and parses it. */
 export async function readRun({

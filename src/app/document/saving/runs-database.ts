@@ -2,13 +2,16 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import * as strings from '#strings/shell.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { isLesson } from '../../../teach/lesson/is-lesson.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import {
   BlockedError,
   keep,
+  kept,
   noteRefusal,
   notSaved,
+  OLD_DRAFTS,
   PLACE_PREFIX,
   RUNS,
   withTimeout,
@@ -38,6 +41,7 @@ interface Schema extends DBSchema {
 const DATABASE_VERSION = 2;
 
 let opened: Promise<IDBPDatabase<Schema>> | undefined;
+let migrated = Promise.resolve();
 
 /** The cached connection. It is reopened after a failure, because storage may have become available again. */
 function database(): Promise<IDBPDatabase<Schema>> {
@@ -200,8 +204,29 @@ export async function deleteRun(id: string): Promise<void> {
 
 async function reading() {
   const runs = await database();
+  if (OLD_DRAFTS.some((key) => kept(key) !== null)) {
+    // One at a time, or two reads would both save them.
+    migrated = migrated.then(migrateDrafts);
+    await migrated;
+  }
   if (stashedRuns().length > 0) await recoverStashed();
   return handled(runs.transaction('runs')).store;
+}
+
+/** The first release stored drafts as links in localStorage. Each is removed only once it is saved. */
+async function migrateDrafts(): Promise<void> {
+  for (const [age, key] of OLD_DRAFTS.entries()) {
+    const link = kept(key);
+    if (link === null) continue;
+    const edited = Date.now() - OLD_DRAFTS.length + age;
+    try {
+      const { contentOfLink } = await import('./run-text.ts');
+      await keepRun({ ...(await contentOfLink(link)), id: newId(), version: VERSION, edited }, 0);
+      keep(key, null);
+    } catch {
+      // Retry next time. A full database can still be read.
+    }
+  }
 }
 
 /** With strict durability, the transaction completes only when the data is on disk. */

@@ -38,7 +38,6 @@ async function lastDraft(): Promise<Offer | undefined> {
 
 async function lastEdited(): Promise<Offer | undefined> {
   if (!(await mayHaveRuns())) return undefined;
-  await (await import('../../document/saving/reopen.ts')).migrateDrafts();
   const last = await latestRun();
   // The front page may be showing that run itself.
   if (last === undefined || last.id === history.state?.run) return undefined;

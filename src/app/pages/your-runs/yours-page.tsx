@@ -13,7 +13,6 @@ import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { keepRuns, saveAgain } from '../../document/saving/autosave.ts';
 import { renameRun } from '../../document/saving/rename-run.ts';
-import { migrateDrafts } from '../../document/saving/reopen.ts';
 import { addRuns, allRuns, deleteRun, keepRun, type SavedRun, tryToRead } from '../../document/saving/runs-database.ts';
 import { useSession } from '../../document/session/session.ts';
 import { addOwnMaps, isSaved, ownMapIds } from '../courses/own-maps.ts';
@@ -206,7 +205,6 @@ function hasWork(runs: readonly SavedRun[]): boolean {
 function readAll(): Promise<Result<readonly SavedRun[], string>> {
   return tryToRead(async () => {
     await keepRuns();
-    await migrateDrafts();
     return allRuns();
   });
 }
