@@ -16,7 +16,7 @@ export async function deleteUnusedCaches(): Promise<void> {
   const openTabs = clients.filter(({ url }) => url.startsWith(registration.scope)).map(({ id }) => id);
   let kept = 0;
   for (const name of names) {
-    if (name === CACHE_NAME || !(await isOwn(name))) continue;
+    if (name === CACHE_NAME || !name.startsWith(CACHE_PREFIX)) continue;
     const cache = await caches.open(name);
     const tabs: readonly string[] = (await (await cache.match(TABS))?.json()) ?? openTabs;
     if (kept < MAX_OLD_CACHES && tabs.some((id) => openTabs.includes(id))) {
@@ -24,11 +24,4 @@ export async function deleteUnusedCaches(): Promise<void> {
       kept += 1;
     } else await caches.delete(name);
   }
-}
-
-/** Earlier releases named a cache by its version alone. It is ours if this lab's page is the only one in it. */
-async function isOwn(name: string): Promise<boolean> {
-  if (!/^lightcone-[0-9a-f]{12}$/.test(name)) return name.startsWith(CACHE_PREFIX);
-  const pages = (await (await caches.open(name)).keys()).filter(({ url }) => url.endsWith('/'));
-  return pages.length === 1 && pages[0]?.url === worker.registration.scope;
 }
