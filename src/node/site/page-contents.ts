@@ -8,7 +8,7 @@ import { assert, present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { firstSentences } from '../../core/base/words.ts';
 import { asMeant } from '../../core/sim/define/runs.ts';
-import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { passingWorld, runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { sentenceAt } from '../../draw/sentence-at.ts';
@@ -186,7 +186,7 @@ async function pictured(run: GalleryRun): Promise<PicturedRun> {
 }
 
 function computed({ scenario, protocol }: Pick<Opened, 'scenario' | 'protocol'>): Simulation {
-  return advance(begin(scenario, protocol), scenario.duration);
+  return runToEnd(scenario, protocol);
 }
 
 function sourceList(heading: string, sources: readonly string[]): Part {

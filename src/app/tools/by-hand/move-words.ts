@@ -7,15 +7,15 @@ import { findSend } from '../../../core/model/trace/find-send.ts';
 import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { wordsOfHeld } from '../../../draw/scene/input/messages.ts';
-import { faultLabels } from '../../../story/faults/fault-label.ts';
 import { nameOf } from '../../../story/names.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
+import { titleOf } from '../../player/offers/fault-title.ts';
 
 export function playedWords(run: Simulation, played: Played): string {
   if ('request' in played) return requestWords(run, played.request);
   const { fault, phase } = played;
   if (phase === 'begin') return faultWords(run, fault);
-  return fault.kind === 'crash' ? strings.restarts(nameOf(run, fault.process)) : strings.ends(labelOf(run, fault));
+  return fault.kind === 'crash' ? strings.restarts(nameOf(run, fault.process)) : strings.ends(titleOf(run, fault));
 }
 
 function requestWords(run: Simulation, request: Request): string {
@@ -42,17 +42,13 @@ function faultWords(run: Simulation, fault: Fault): string {
     case 'restart':
       return strings.restarts(nameOf(run, fault.process));
     default:
-      return labelOf(run, fault);
+      return titleOf(run, fault);
   }
-}
-
-function labelOf({ protocol, scenario }: Simulation, fault: Fault): string {
-  return faultLabels(protocol, scenario)(fault);
 }
 
 function messageWords(run: Simulation, move: MessageMove): string {
   const send = findSend(run.trace, move.message);
-  if (send === undefined) return labelOf(run, move);
+  if (send === undefined) return titleOf(run, move);
   const [from = '', to = ''] = move.message.split(/[-.]/).map((id) => nameOf(run, id));
   const message = `“${wordsOfHeld(run, run, send)}”`;
   if (move.kind === 'lose') return strings.isLost(message, from, to);

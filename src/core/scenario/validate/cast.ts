@@ -1,6 +1,6 @@
 /** The processes and clients of a run (its cast), and validation of references to them. */
 
-import { listed, quote, unknownWord } from '../../base/sentences.ts';
+import { listed, quote } from '../../base/sentences.ts';
 import type { ProcessId } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { CheckedJson } from '../json/json-schema.ts';
@@ -42,13 +42,6 @@ export function castOf(json: CheckedJson, protocol: ProtocolDefinition, problems
     }
   }
   return { processes, clients };
-}
-
-/** Whether `id` is a process or client of the run. If not, reports a problem at `path`. */
-export function isInCast(id: ProcessId, cast: Cast, path: string, problems: ProblemList): boolean {
-  if (cast.processes.includes(id) || cast.clients.includes(id)) return true;
-  problems.add(path, unknownWord(id, 'no process of this run', cast.processes));
-  return false;
 }
 
 /** Whether `id` is a client of the run. If not, reports a problem at `path`. */
