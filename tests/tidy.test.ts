@@ -12,7 +12,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   strings: ['intl-messageformat'],
   core: ['xstate', 'valibot', 'fflate', 'diff'],
   story: ['core', 'd3-scale'],
-  draw: ['core', 'story', 'd3'],
+  draw: ['core', 'story', 'd3', '@dagrejs'],
   tell: ['core', 'story', 'draw', 'd3'],
   sandbox: ['core', 'draw', 'acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
   protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],

@@ -24,6 +24,7 @@ import type { Picture } from '../draw/scene/picture.ts';
 import { sceneDrawing } from '../draw/scene/scene-drawing.ts';
 import { rect } from '../draw/shapes.ts';
 import { arrangeChart, chartDrawing } from '../draw/statechart/draw-statechart.ts';
+import { layoutChart } from '../draw/statechart/layout-chart.ts';
 import { readStory, type Story } from '../draw/timeline/excerpt/story.ts';
 import { spotlightOf, withoutNotes, withValues } from '../draw/timeline/moment/spotlight.ts';
 import { timelineDrawing } from '../draw/timeline/timeline-drawing.ts';
@@ -173,7 +174,7 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
   const told = atOnce(shownMoment(run, at))?.process;
   const wanted = processes.find(({ id, client }) => (chosen === undefined ? id === told && !client : id === chosen));
   const state = present(wanted ?? processes[0], 'a process');
-  return chartDrawing(arrangeChart(run, state.id, size)(state, at), nameOf(run, state.id));
+  return chartDrawing(arrangeChart(run, state.id, size, layoutChart)(state, at), nameOf(run, state.id));
 }
 
 /** As in the player, the layout changes only when a picture needs more room. */

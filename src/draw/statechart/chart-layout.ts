@@ -1,11 +1,11 @@
 /** Types and helpers shared by the statechart layouts. */
 
 import * as strings from '#strings/statechart.ts';
-import { lengthOf } from '../../core/base/geometry.ts';
+import { lengthOf, type Point, type Size } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
 import { rounded } from '../shapes.ts';
 import { columnWidth } from '../text.ts';
-import { type Arrow, handledBy, wrap } from './edges.ts';
+import { type Arrow, arrowsOf, handledBy, wrap } from './edges.ts';
 
 export interface StateBox {
   readonly id: string;
@@ -27,8 +27,8 @@ export interface PlacedArrow {
   readonly path: string;
   readonly head: string;
   readonly lines: readonly string[];
-  /** The position of the label's first line. */
-  readonly label: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'middle' | 'end' };
+  /** The centre of the label's first line. */
+  readonly label: Point;
 }
 
 export interface ChartLayout {
@@ -42,6 +42,18 @@ export const LINE = 13.5;
 export const FONT = 10.5;
 export const CHARACTER = columnWidth(FONT);
 export const HANDLED_LINE = 12;
+/** The minimum scale on the page. A chart that still does not fit scrolls. */
+export const MIN_SCALE = 0.86;
+const CROWDED_ABOVE = { states: 7, arrows: 12 };
+
+/** In a crowded chart, only the arrows just taken or leaving the current state are labelled. */
+export function isCrowded(chart: Statechart): boolean {
+  return chart.states.length > CROWDED_ABOVE.states || arrowsOf(chart).length > CROWDED_ABOVE.arrows;
+}
+
+export function labelSize(lines: readonly string[]): Size {
+  return { width: Math.max(0, ...lines.map((line) => line.length)) * CHARACTER, height: lines.length * LINE };
+}
 
 /** Layers by distance from the initial state; states that cannot be reached come last. */
 export function layersOf(chart: Statechart): readonly (readonly string[])[] {

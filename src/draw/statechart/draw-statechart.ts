@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/statechart.ts';
 import { boxAt, padded, type Size } from '../../core/base/geometry.ts';
+import { memoize } from '../../core/base/memoize.ts';
 import { listOf } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { Role } from '../../core/sim/protocol/presentation.ts';
@@ -16,10 +17,19 @@ import { type Drawing, layer } from '../drawing.ts';
 import type { Run } from '../scene/input/content.ts';
 import { circle, path, rect, type Shape, text, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
-import { type ChartLayout, FONT, HANDLED_LINE, headAt, LINE, type PlacedArrow, type StateBox } from './chart-layout.ts';
+import {
+  type ChartLayout,
+  FONT,
+  HANDLED_LINE,
+  headAt,
+  isCrowded,
+  LINE,
+  type PlacedArrow,
+  type StateBox,
+} from './chart-layout.ts';
 import { triggerText, wayOf, waysOf } from './edges.ts';
-import { isCrowded, layoutChart } from './layout-chart.ts';
 import { NAME_FONT, nameWithin, readableWords } from './readable-words.ts';
+import { rowLayout } from './row-layout.ts';
 
 export interface DrawnChart extends ChartLayout {
   readonly shapes: readonly Shape[];
@@ -30,25 +40,33 @@ export interface DrawnChart extends ChartLayout {
   readonly note: string;
 }
 
-/** With more arrows, only those just taken or leaving the current state are labelled. */
-const MAX_ARROWS = 12;
 const HEADING = 24;
+
+/** Pass `layoutChart` for a chart of any shape. It is an argument, so that a figure of one row does not load dagre. */
+type LayOut = (chart: Statechart, size: Size) => ChartLayout;
+
+/** Films and growing runs ask for the same layout in every frame. Arrows hold the transitions of their own chart. */
+const laidOut = memoize(
+  (_machine: object, chart: Statechart, size: Size, layOut: LayOut) => ({ chart, layout: layOut(chart, size) }),
+  (machine, chart, { width, height }, layOut) => [machine, JSON.stringify(chart), width, height, layOut],
+);
 
 /** Computes the layout, and returns a function that draws the process at one time. */
 export function arrangeChart(
   run: Run,
   process: ProcessId,
   size: Size,
+  layOut: LayOut = rowLayout,
 ): (state: ProcessState, at: TrueTime) => DrawnChart {
   const { protocol, scenario, trace } = run;
   const isClient = scenario.clients.includes(process);
   const machine = machineFor(protocol, process, isClient);
   const isOfRoles = protocol.chartOfRoles === true && !isClient;
   const { messages } = withLabels(protocol, scenario);
-  const chart = isOfRoles
+  const wanted = isOfRoles
     ? roleChartOf(trace, messages)
     : statechartOf(machine, messages, protocol.extensionsIn?.(scenario));
-  const layout = layoutChart(chart, size);
+  const { chart, layout } = laidOut(machine, wanted, size, layOut);
   const takenBy = (state: ProcessState) =>
     isOfRoles ? roleChangeTaken(chart, protocol, trace, state) : transitionsTaken(machine, chart.transitions, state);
   return (state, at) => {
@@ -99,21 +117,18 @@ function drawTransitions(
     return [path(placed.path, { stroke: color, strokeWidth, opacity }), path(placed.head, { fill: color, opacity })];
   });
   const readable = readableWords(layout, rank);
-  const crowded = isCrowded(chart) || layout.arrows.length > MAX_ARROWS;
+  const crowded = isCrowded(chart);
   const labelled = layout.arrows.filter((placed) => readable.has(placed.arrow.key) && (!crowded || rank(placed) < 2));
   return [...arrows, ...labelled.flatMap((placed) => drawLabel(placed, takenWay(placed)))];
 }
 
 /** `taken` is the index of the entry to highlight. */
-function drawLabel(
-  { lines, label: { x, y, anchor }, arrow }: PlacedArrow,
-  taken: number | undefined,
-): readonly Shape[] {
+function drawLabel({ lines, label: { x, y }, arrow }: PlacedArrow, taken: number | undefined): readonly Shape[] {
   const ways = waysOf(arrow.words, lines);
   return lines.flatMap((line, index) => {
     const [font, color] =
       taken === ways[index] ? ([FONTS.value, 'accent'] as const) : ([FONTS.subscript, 'muted'] as const);
-    return withBackground(text(line, { x, y: y + index * LINE }, { ...font, size: FONT }, color, anchor));
+    return withBackground(text(line, { x, y: y + index * LINE }, { ...font, size: FONT }, color, 'middle'));
   });
 }
 

@@ -1,7 +1,7 @@
 /** Chooses the arrow labels of a statechart that fit without overlap, in order of priority. */
 import { type Box, boxAt, contains, overlaps } from '../../core/base/geometry.ts';
 import { FONTS, textWidth } from '../text.ts';
-import { CHARACTER, type ChartLayout, LINE, type PlacedArrow } from './chart-layout.ts';
+import { type ChartLayout, LINE, labelSize, type PlacedArrow } from './chart-layout.ts';
 
 /** The keys of the arrows whose labels are in bounds and overlap nothing. A lower `rank` has priority. */
 export function readableWords(layout: ChartLayout, rank: (placed: PlacedArrow) => number): ReadonlySet<string> {
@@ -27,7 +27,6 @@ export function nameWithin(name: string, width: number): string {
 export const NAME_FONT = { ...FONTS.strong, size: 13 };
 
 function boxOf({ lines, label }: PlacedArrow): Box {
-  const width = Math.max(0, ...lines.map((line) => line.length)) * CHARACTER;
-  const left = label.anchor === 'start' ? label.x : label.anchor === 'end' ? label.x - width : label.x - width / 2;
-  return { x: left, y: label.y - LINE / 2, width, height: lines.length * LINE };
+  const size = labelSize(lines);
+  return { x: label.x - size.width / 2, y: label.y - LINE / 2, ...size };
 }

@@ -1,5 +1,6 @@
 /** Lays out states in a row. Arrows to the next state are straight, self-loops go above, and all others below. */
 
+import type { Size } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
 import { rounded } from '../shapes.ts';
 import {
@@ -8,6 +9,7 @@ import {
   type ChartLayout,
   headAt,
   LINE,
+  layersOf,
   type PlacedArrow,
   type StateBox,
 } from './chart-layout.ts';
@@ -25,11 +27,8 @@ interface Row {
   readonly pitch: number;
 }
 
-export function rowLayout(
-  chart: Statechart,
-  order: readonly string[],
-  size: { readonly width: number; readonly height: number },
-): ChartLayout {
+export function rowLayout(chart: Statechart, size: Size): ChartLayout {
+  const order = layersOf(chart).flat();
   const width = Math.max(size.width, order.length * LEAST_PITCH);
   const pitch = Math.min(width / order.length, 330);
   const sizes = boxesFor(chart, Math.max(84, Math.min(150, pitch * 0.46)), size.height < BRIEF || pitch < 210);
@@ -101,7 +100,7 @@ function onward(arrow: Arrow, row: Row, shift: number): PlacedArrow {
     path: `M${rounded(x1)},${rounded(y)}Q${rounded((x1 + x2) / 2)},${rounded(y - bow)} ${rounded(x2 - 6)},${rounded(y - 0.6)}`,
     head: headAt(x2 - 1, y, (x2 - x1) / 2, bow),
     lines,
-    label: { x: (x1 + x2) / 2, y: y - bow / 2 - 8 - (lines.length - 1) * LINE, anchor: 'middle' },
+    label: { x: (x1 + x2) / 2, y: y - bow / 2 - 8 - (lines.length - 1) * LINE },
   };
 }
 
@@ -115,7 +114,7 @@ function loop(arrow: Arrow, row: Row, half: number, lines: readonly string[], sh
     path: `M${x1},${y}C${x1 - 13},${y - LOOP - 4} ${x2 + 13},${y - LOOP - 4} ${rounded(x2 + 1.5)},${y - 7}`,
     head: headAt(x2, y - 1, -5, LOOP),
     lines,
-    label: { x, y: y - LOOP - 5 - (lines.length - 1) * LINE, anchor: 'middle' },
+    label: { x, y: y - LOOP - 5 - (lines.length - 1) * LINE },
   };
 }
 
@@ -144,6 +143,6 @@ function back(
     path: `M${rounded(x1)},${y}V${low - corner}Q${rounded(x1)},${low} ${rounded(x1 + side * corner)},${low}H${rounded(x2 - side * corner)}Q${rounded(x2)},${low} ${rounded(x2)},${low - corner}V${y + 8}`,
     head: headAt(x2, y + 1, 0, -1),
     lines,
-    label: { x: (x1 + x2) / 2, y: low + 14, anchor: 'middle' },
+    label: { x: (x1 + x2) / 2, y: low + 14 },
   };
 }

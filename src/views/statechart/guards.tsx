@@ -37,16 +37,15 @@ export function Guards({ arrows, protocol, onPick }: GuardsProps) {
 
 /** Invisible boxes over the labels, for the pointer. */
 export function GuardTargets({ arrows, protocol, onPick }: GuardsProps) {
-  return arrows.flatMap(({ arrow, lines, label: { x, y, anchor } }) =>
+  return arrows.flatMap(({ arrow, lines, label: { x, y } }) =>
     lines.map((line, index) => {
       const rule = ruleOf(protocol, /\[(\w+)\]/.exec(line)?.[1] ?? '');
       const width = line.length * FONT * 0.55;
-      const left = x - { start: 0, middle: width / 2, end: width }[anchor];
       return (
         rule && (
           <rect
             key={`${arrow.key} ${line}`}
-            x={left}
+            x={x - width / 2}
             y={y + (index - 0.5) * LINE}
             width={width}
             height={LINE}

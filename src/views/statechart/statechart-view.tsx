@@ -7,8 +7,9 @@ import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { World } from '../../core/sim/world.ts';
-import type { StateBox } from '../../draw/statechart/chart-layout.ts';
+import { MIN_SCALE, type StateBox } from '../../draw/statechart/chart-layout.ts';
 import { arrangeChart } from '../../draw/statechart/draw-statechart.ts';
+import { layoutChart } from '../../draw/statechart/layout-chart.ts';
 import { drawn } from '../shapes.tsx';
 import { whenLaidOut } from '../ui/laid-out.ts';
 import { RadioButtons } from '../ui/tabs.tsx';
@@ -31,8 +32,6 @@ export interface StatechartViewProps {
 const HEAD = 40;
 const FOOT = 42;
 const GUARDS = 26;
-/** The minimum scale. A chart that still does not fit scrolls. */
-const MIN_SCALE = 0.86;
 
 export function StatechartView(props: StatechartViewProps) {
   const { world, protocol, scenario, process, trace, size, onPick, onPickRule } = props;
@@ -43,7 +42,8 @@ export function StatechartView(props: StatechartViewProps) {
     height: size.height - HEAD - FOOT - (narrow ? 18 : 0) - (onPickRule && protocol.listing ? GUARDS : 0),
   };
   const draw = useMemo(
-    () => arrangeChart({ protocol, scenario, trace }, state.id, { width: room.width, height: room.height }),
+    () =>
+      arrangeChart({ protocol, scenario, trace }, state.id, { width: room.width, height: room.height }, layoutChart),
     [protocol, scenario, trace, state.id, room.width, room.height],
   );
   const layout = draw(state, world.at);

@@ -14,9 +14,9 @@ describe('the words of a statechart', () => {
       const kept = readableWords(layout, () => 0);
       const boxes = layout.arrows
         .filter(({ arrow }) => kept.has(arrow.key))
-        .map(({ lines, label: { x, y, anchor } }) => {
+        .map(({ lines, label: { x, y } }) => {
           const width = Math.max(0, ...lines.map((line) => line.length)) * CHARACTER;
-          const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2;
+          const left = x - width / 2;
           return { left, right: left + width, top: y - LINE / 2, bottom: y - LINE / 2 + lines.length * LINE };
         });
       boxes.forEach((a, index) => {
@@ -32,7 +32,7 @@ describe('the words of a statechart', () => {
       path: '',
       head: '',
       lines: ['go'],
-      label: { x: 50, y: 50, anchor: 'middle' as const },
+      label: { x: 50, y: 50 },
     });
     const layout = { width: 100, height: 100, boxes: [], arrows: [words('first'), words('second')] };
     expect([...readableWords(layout, () => 0)]).toEqual(['first']);
