@@ -1,4 +1,4 @@
-// Runs a TypeScript script of this checkout, such as a benchmark.
+// Bundles and runs a TypeScript script that needs Vite, as all do that load the protocols. Node runs the others itself.
 import { importSource } from './build/import-source.mjs';
 
 // The script finds its own arguments at `process.argv[2]`.

@@ -46,7 +46,7 @@ export function verify({ folder, isCurrent }) {
 
 /** Only in the current checkout. */
 export function checkers({ isCurrent }) {
-  return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/checkers.ts']) : {};
+  return isCurrent ? jsonOutput('.', 'node', ['scripts/bench/checkers.ts']) : {};
 }
 
 /** Only in the current checkout. */
@@ -61,7 +61,7 @@ export function diagram({ isCurrent }) {
 
 /** Only in the current checkout. */
 export function logs({ isCurrent }) {
-  return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/plain-logs.ts']) : {};
+  return isCurrent ? jsonOutput('.', 'node', ['scripts/bench/plain-logs.ts']) : {};
 }
 
 /** Only in the current checkout. */
@@ -88,7 +88,7 @@ export function programs({ isCurrent }) {
     process.stderr.write('programs: skipped, because Go is not installed\n');
     return {};
   }
-  const challenge = (name) => jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/programs.ts', name]);
+  const challenge = (name) => jsonOutput('.', 'node', ['scripts/bench/programs.ts', name]);
   return { ...challenge('3c'), ...challenge('3e') };
 }
 
