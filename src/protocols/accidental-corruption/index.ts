@@ -1,14 +1,13 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 
 import { timeText } from '../../core/base/words.ts';
-import { asMs, processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import rooms from './accidental-corruption.rooms?raw';
 import { accidents, behaviours, lie } from './algorithm/lies.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
-import { timeProcess } from './algorithm/process.ts';
+import { type TimeState, timeProcess } from './algorithm/process.ts';
 import { outvoted, rejected, rightCorrections, validAnswers, validTime, wrongTime } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
@@ -16,6 +15,8 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
+
+const asks = ({ servers }: TimeState) => servers.length > 0;
 
 export const accidentalCorruption = defineProtocol({
   id: 'accidental-corruption',
@@ -30,25 +31,14 @@ export const accidentalCorruption = defineProtocol({
   kinds: {
     process: kind({
       machine: timeProcess,
-      cardFields: [
-        'round',
-        {
-          accepted: ({ accepted }) => asMs(accepted),
-          answers: ({ offers }) => processSet(offers.map(({ server }) => server)),
-        },
-      ],
       timers: ['interval', 'timeout'],
       role: ({ servers, isCollecting }) => (servers.length === 0 ? 'server' : isCollecting ? 'collecting' : 'resting'),
-      describe: ({ servers, accepted, offers }) => ({
-        ...(accepted === undefined ? {} : { badge: timeText(accepted) }),
-        facts:
-          servers.length === 0
-            ? []
-            : [
-                { name: 'accepted', value: accepted === undefined ? '–' : timeText(accepted) },
-                { name: 'answers', value: offers.map(({ server }) => server).join(' ') || '–' },
-              ],
-      }),
+      badge: ({ accepted }) => (accepted === undefined ? undefined : timeText(accepted)),
+      facts: [
+        { field: 'round' },
+        { field: 'accepted', label: 'accepted', micros: 'accepted', unit: timeText, when: asks },
+        { field: 'answers', label: 'answers', set: ({ offers }) => offers.map(({ server }) => server), when: asks },
+      ],
     }),
   },
   messages,

@@ -38,16 +38,15 @@ export const broadcast = defineProtocol({
   kinds: {
     member: kind({
       machine: member,
-      cardFields: ['delivered', { broadcasts: ({ sent }) => sent, heldBack: ({ queue }) => queue.length }],
       timers: ['reply', 'chatter'],
       durable: ['sent', 'received', 'queue', 'delivered', 'chat', 'wishes', 'chattered'],
-      describe: ({ sent, delivered, queue }) => ({
-        facts: [
-          { name: 'broadcasts', value: String(sent), stable: true },
-          { name: 'delivered', value: clockText(delivered), stable: true },
-          { name: 'held back', value: queue.map(({ text }) => text).join(' ') || '–', stable: true },
-        ],
-      }),
+      facts: [
+        { field: 'broadcasts', label: 'broadcasts', of: 'sent' },
+        { field: 'delivered' },
+        { label: 'delivered', of: ({ delivered }) => clockText(delivered), stable: true },
+        { field: 'heldBack', of: ({ queue }) => queue.length },
+        { label: 'held back', of: ({ queue }) => queue.map(({ text }) => text), stable: true },
+      ],
     }),
   },
   messages,

@@ -1,6 +1,5 @@
 /** A look-aside cache with leases, as in Facebook's memcache. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { cacheServer } from './algorithm/cache-server.ts';
 import { cast, names } from './algorithm/cast.ts';
@@ -32,43 +31,34 @@ export const cache = defineProtocol({
   kinds: {
     cache: kind({
       machine: cacheServer,
-      cardFields: [
-        {
-          leaseHolders: ({ entries }) =>
-            processSet(entries.entries().flatMap(([, entry]) => (entry.kind === 'lease' ? entry.holder : []))),
-        },
-      ],
       storedValue: ({ entries }, key) => {
         const entry = entries.get(key);
         return entry?.kind === 'value' ? entry.value : null;
       },
       timers: ['expiry'],
-      describe: ({ entries }) => ({
-        facts: entries.entries().map(([name, entry]) => ({
-          name,
-          value:
-            entry.kind === 'lease'
-              ? `lease ${entry.token} for ${entry.holder}`
-              : entry.kind === 'value'
-                ? shown(entry.value)
-                : '–',
-        })),
-      }),
+      facts: [
+        {
+          field: 'leaseHolders',
+          set: ({ entries }) => entries.entries().flatMap(([, one]) => (one.kind === 'lease' ? one.holder : [])),
+        },
+        ({ entries }) =>
+          entries.entries().map(([name, entry]) => {
+            if (entry.kind === 'lease') return { name, value: `lease ${entry.token} for ${entry.holder}` };
+            return { name, value: entry.kind === 'value' ? shown(entry.value) : '–' };
+          }),
+      ],
     }),
     database: kind({
       machine: database,
-      cardFields: [{ unconfirmedDeletes: ({ pendingDeletes }) => pendingDeletes.size }],
       storedValue: ({ rows }, key) => rows.get(key),
       timers: ['sendDeletes'],
       durable: ['rows', 'commits', 'pendingDeletes', 'lastRequest'],
       initial: initialRows,
       initialHelp: { KEY: 'the value of any key: a text or a number' },
-      describe: ({ rows, pendingDeletes }) => ({
-        facts: [
-          ...rows.entries().map(([name, value]) => ({ name, value: shown(value), stable: true })),
-          { name: 'unconfirmed deletes', value: String(pendingDeletes.size), stable: true },
-        ],
-      }),
+      facts: [
+        ({ rows }) => rows.entries().map(([name, value]) => ({ name, value: shown(value), stable: true })),
+        { field: 'unconfirmedDeletes', label: 'unconfirmed deletes', of: (db) => db.pendingDeletes.size, stable: true },
+      ],
     }),
     client: kind({ machine: client, durable: ['request'] }),
   },

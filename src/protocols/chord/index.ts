@@ -8,7 +8,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { checkBits, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
-import type { Stored } from './algorithm/state.ts';
+import type { ChordNode, Stored } from './algorithm/state.ts';
 import rooms from './chord.rooms?raw';
 import { oneRing, rightOwner, ringHeals, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
@@ -30,29 +30,20 @@ export const chord = defineProtocol({
   kinds: {
     node: kind({
       machine: node,
-      cardFields: [
-        'successors',
-        {
-          successor: ({ successors }) => successors[0],
-          predecessor: ({ status, predecessor }) => (status === 'member' ? predecessor : null),
-          fingers: ({ options, successors, fingers }) =>
-            options.fingers ? [successors[0], ...fingers].map((finger) => finger ?? null) : [],
-        },
-      ],
       timers: ['stabilize', 'reply', 'ping', 'hop', 'retryJoin'],
       durable: ({ status }): Stored => ({ wasOutside: status === 'outside' }),
       role: ({ status }) => status,
-      describe: ({ id, status, predecessor, successors, fingers, options }) => ({
-        facts: [
-          { name: 'predecessor', value: status === 'member' ? predecessor : '–' },
-          { name: 'successors', value: successors.join(' ') || '–' },
-          // The paper's finger table, whose first row is the successor.
-          ...(options.fingers ? [successors[0], ...fingers] : []).map((finger, index) => ({
-            name: `finger +${1 << index} (key ${fingerStart(id, index, options.bits)})`,
+      facts: [
+        { field: 'predecessor', label: 'predecessor', of: (one) => (one.status === 'member' ? one.predecessor : null) },
+        'successors',
+        { field: 'successor', of: ({ successors }) => successors[0] },
+        { field: 'fingers', of: fingerTable },
+        (state) =>
+          fingerTable(state).map((finger, index) => ({
+            name: `finger +${1 << index} (key ${fingerStart(state.id, index, state.options.bits)})`,
             value: finger ?? '–',
           })),
-        ],
-      }),
+      ],
     }),
     client,
   },
@@ -79,3 +70,8 @@ export const chord = defineProtocol({
   rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
+
+/** The paper's finger table, whose first row is the successor. */
+function fingerTable({ options, successors, fingers }: ChordNode) {
+  return options.fingers ? [successors[0], ...fingers].map((finger) => finger ?? null) : [];
+}

@@ -164,15 +164,20 @@ export function talkingProtocol<Value extends ClockValue>(
         durable: (state) => ({ counter: clock.storedClock(state) }),
         ...clock.firstValue,
         role: () => 'process',
-        describe: (state) => {
-          const { counter } = state;
-          const stable = String(clock.storedClock(state)) === String(counter);
-          const fact =
-            typeof counter === 'number'
-              ? { name: strings.counter, value: String(counter), stable }
-              : { name: strings.vector, value: clockText(counter), stable };
-          return { badge: clockText(counter), facts: [fact] };
-        },
+        badge: ({ counter }) => clockText(counter),
+        facts: [
+          (state) => {
+            const { counter } = state;
+            const stable = String(clock.storedClock(state)) === String(counter);
+            return [
+              {
+                name: typeof counter === 'number' ? strings.counter : strings.vector,
+                value: clockText(counter),
+                stable,
+              },
+            ];
+          },
+        ],
       }),
     },
     messages,

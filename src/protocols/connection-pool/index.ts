@@ -31,15 +31,13 @@ export const connectionPool = defineProtocol({
       roles: ['client'],
       timers: ['due', 'timeout', 'timeWait'],
       durable: ['request'],
-      cardFields: [
-        {
-          free: (state) => portsIn(state, 'free').length,
-          idle: (state) => portsIn(state, 'idle').length,
-          timeWait: (state) => portsIn(state, 'time-wait').length,
-        },
+      facts: [
+        { field: 'free', of: (state) => portsIn(state, 'free').length },
+        { field: 'idle', of: (state) => portsIn(state, 'idle').length },
+        { field: 'timeWait', of: (state) => portsIn(state, 'time-wait').length },
       ],
     }),
-    server: kind({ machine: server, role: () => 'server', roles: ['server'], cardFields: ['segments'] }),
+    server: kind({ machine: server, role: () => 'server', roles: ['server'], facts: [{ field: 'segments' }] }),
   },
   cast: {
     kindOf: (process) => (process === SERVER ? 'server' : 'caller'),

@@ -1,6 +1,5 @@
 /** A key-value store that is partitioned by hash, on a ring or mod n, and whose keys move while clients go on. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { controller, prompts } from './algorithm/controller.ts';
@@ -30,49 +29,31 @@ export const consistentHashing = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [
-        {
-          epoch: ({ change }) => change.epoch,
-          members: ({ change }) => processSet(change.after),
-          keys: ({ entries }) => entries.size,
-        },
-      ],
       storedValue: ({ entries }, key) => entries.get(key)?.value,
       durable: ['change', 'hashes', 'entries', 'gaveIn', 'takers', 'tookIn'],
       role: ({ takers, hashes }) => (takers.length > 0 ? 'giving' : hashes.length > 0 ? 'serving' : 'spare'),
-      describe: (state) => ({
-        facts: [
-          ...(state.placement.rule === 'ring'
-            ? [{ name: 'positions', value: positionsOf(state.placement, state.id).join(' ') }]
-            : []),
-          { name: 'members', value: state.change.after.join(' '), stable: true },
-          { name: 'hashes served', value: percentOf(state.hashes.length), stable: true },
-          ...entriesOf(state).map(({ key, value }) => ({ name: `key ${key}`, value, stable: true })),
-        ],
-      }),
+      facts: [
+        { field: 'epoch', of: ({ change }) => change.epoch },
+        ({ placement, id }) =>
+          placement.rule === 'ring' ? [{ name: 'positions', value: positionsOf(placement, id).join(' ') }] : [],
+        { field: 'members', label: 'members', set: ({ change }) => change.after, stable: true },
+        { label: 'hashes served', of: ({ hashes }) => percentOf(hashes.length), stable: true },
+        { field: 'keys', of: ({ entries }) => entries.size },
+        (state) => entriesOf(state).map(({ key, value }) => ({ name: `key ${key}`, value, stable: true })),
+      ],
     }),
     controller: kind({
       machine: controller,
-      cardFields: [
-        {
-          epoch: ({ change }) => change.epoch,
-          members: ({ change }) => processSet(change.after),
-          waitsFor: ({ givers }) => processSet(givers),
-          changesQueued: ({ orders }) => orders.length,
-        },
-      ],
       timers: ['resend'],
       durable: ['change', 'givers', 'orders'],
       role: ({ givers }) => (givers.length > 0 ? 'changing' : 'idle'),
       roles: ['idle', 'changing'],
-      describe: ({ change, givers, orders }) => ({
-        facts: [
-          { name: 'epoch', value: String(change.epoch), stable: true },
-          { name: 'members', value: change.after.join(' '), stable: true },
-          { name: 'waits for', value: givers.join(' ') || '–', stable: true },
-          { name: 'changes queued', value: String(orders.length), stable: true },
-        ],
-      }),
+      facts: [
+        { field: 'epoch', label: 'epoch', of: ({ change }) => change.epoch, stable: true },
+        { field: 'members', label: 'members', set: ({ change }) => change.after, stable: true },
+        { field: 'waitsFor', label: 'waits for', set: 'givers' },
+        { field: 'changesQueued', label: 'changes queued', of: ({ orders }) => orders.length, stable: true },
+      ],
     }),
     client,
   },

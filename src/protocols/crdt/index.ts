@@ -47,28 +47,22 @@ export const crdt = defineProtocol({
       machine: replica,
       storedValue: ({ data }, key) => data.registers.find((register) => register.key === key)?.value,
       makesWords: true,
-      cardFields: [
-        {
-          counter: ({ data }) => counterValue(data.counter),
-          set: ({ data }) => elementsOf(data.set),
-          text: ({ data }) => textValue(data.text) || null,
-          outOfOrder: ({ queue, early }) => queue.length + early.length,
-        },
-      ],
       timers: ['sync'],
       durable: ['data', 'queue', 'early', 'log', 'answered'],
-      describe: (state) => ({
-        facts: [
-          ...valuesOf(state.data),
-          {
-            name: 'seen',
-            value: Object.entries(state.data.seen)
-              .map(([origin, number]) => tagText({ origin, number }))
-              .join(' '),
-          },
-          { name: 'out of order', value: [...state.queue, ...state.early].map(tagText).join(' ') || '–' },
-        ].map((fact) => ({ ...fact, stable: true })),
-      }),
+      facts: [
+        { field: 'counter', of: ({ data }) => counterValue(data.counter) },
+        { field: 'set', of: ({ data }) => elementsOf(data.set) },
+        { field: 'text', of: ({ data }) => textValue(data.text) || null },
+        ({ data }) => valuesOf(data).map((fact) => ({ ...fact, stable: true })),
+        {
+          label: 'seen',
+          of: ({ data }) => Object.entries(data.seen).map(([origin, number]) => tagText({ origin, number })),
+          none: '',
+          stable: true,
+        },
+        { field: 'outOfOrder', of: ({ queue, early }) => queue.length + early.length },
+        { label: 'out of order', of: ({ queue, early }) => [...queue, ...early].map(tagText), stable: true },
+      ],
     }),
     // A client stays with its own replica. Another one might lack its updates, or count a retry again.
     client: retryingClient<undefined, typeof messages>({

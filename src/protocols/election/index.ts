@@ -2,7 +2,6 @@
 
 import { fail } from '../../core/base/result.ts';
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
@@ -30,23 +29,15 @@ export const election = defineProtocol({
   kinds: {
     node: kind({
       machine: node,
-      cardFields: [
-        'leader',
-        'sent',
-        { passedOn: ({ passed }) => passed, okFrom: ({ answers }) => processSet(answers) },
-      ],
       timers: ['ack'],
       durable: ['sent'],
       role: (_, phase) => (phase === 'checking' ? 'follower' : phase),
-      describe: ({ leader, answers, passed, options, sent }) => ({
-        facts: [
-          { name: 'leader', value: leader ?? '–' },
-          options.algorithm === 'ring'
-            ? { name: 'passed on', value: passed ?? '–' }
-            : { name: 'OK from', value: answers.join(' ') || '–' },
-          { name: 'election messages sent', value: String(sent) },
-        ],
-      }),
+      facts: [
+        'leader',
+        { field: 'passedOn', label: 'passed on', of: 'passed', when: ({ options }) => options.algorithm === 'ring' },
+        { field: 'okFrom', label: 'OK from', set: 'answers', when: ({ options }) => options.algorithm !== 'ring' },
+        { field: 'sent', label: 'election messages sent', stable: false },
+      ],
     }),
   },
   messages,

@@ -1,9 +1,8 @@
 /** Record append on one chunk of the Google File System. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { NO_REPLICA } from './algorithm/chunk.ts';
-import { chunkserver } from './algorithm/chunkserver.ts';
+import { type Chunkserver, chunkserver } from './algorithm/chunkserver.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { available, master } from './algorithm/master.ts';
@@ -18,6 +17,8 @@ import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
+const pushedData = ({ buffer }: Chunkserver) => Object.values(buffer).map(({ text }) => text);
+
 export const gfs = defineProtocol({
   id: 'gfs',
   title: 'Google File System',
@@ -31,58 +32,44 @@ export const gfs = defineProtocol({
   kinds: {
     chunkserver: kind({
       machine: chunkserver,
-      cardFields: [
-        {
-          version: ({ version }) => (version === NO_REPLICA ? null : version),
-          chunkLength: ({ chunk }) => chunk.length,
-          pushed: ({ buffer }) => Object.values(buffer).map(({ text }) => text),
-          unconfirmed: ({ pending }) => pending.map(({ mutation }) => mutation.offset),
-        },
-      ],
       timers: ['heartbeat', 'writeTimeout'],
       durable: ['chunk', 'version'],
-      describe: ({ chunk, version, buffer, pending }) => ({
-        facts: [
-          { name: 'version', value: version === NO_REPLICA ? '–' : String(version), stable: true },
-          { name: 'length', value: String(chunk.length), stable: true },
-          {
-            name: 'pushed data',
-            value:
-              Object.values(buffer)
-                .map(({ text }) => text)
-                .join(', ') || '–',
-          },
-          { name: 'unconfirmed offsets', value: pending.map(({ mutation }) => mutation.offset).join(' ') || '–' },
-        ],
-      }),
+      facts: [
+        {
+          field: 'version',
+          label: 'version',
+          of: (one) => (one.version === NO_REPLICA ? null : one.version),
+          stable: true,
+        },
+        { field: 'chunkLength', label: 'length', of: ({ chunk }) => chunk.length, stable: true },
+        { field: 'pushed', of: pushedData },
+        { label: 'pushed data', of: (state) => pushedData(state).join(', ') || null },
+        {
+          field: 'unconfirmed',
+          label: 'unconfirmed offsets',
+          of: ({ pending }) => pending.map((one) => one.mutation.offset),
+        },
+      ],
     }),
     master: kind({
       machine: master,
-      cardFields: [
-        'version',
-        { primary: ({ lease }) => lease?.primary, replicas: (state) => processSet(available(state)) },
-      ],
       timers: ['check'],
       durable: ['version', 'proposed'],
-      describe: (state) => ({
-        facts: [
-          { name: 'version', value: String(state.version), stable: true },
-          { name: 'primary', value: state.lease?.primary ?? '–' },
-          { name: 'listed replicas', value: available(state).join(' ') || '–' },
-        ],
-      }),
+      facts: [
+        'version',
+        { field: 'primary', label: 'primary', of: ({ lease }) => lease?.primary },
+        { field: 'replicas', label: 'listed replicas', set: available },
+      ],
     }),
     client: kind({
       machine: client,
       timers: ['cacheTimeout'],
       durable: ['request'],
-      describe: ({ current, attempt, cache, isCacheValid }) => ({
-        facts: [
-          { name: 'operation', value: current ? operationText(current) : '–' },
-          { name: 'attempt', value: current ? String(attempt) : '–' },
-          { name: 'cached replicas', value: cache && isCacheValid ? cache.replicas.join(' ') : '–' },
-        ],
-      }),
+      facts: [
+        { label: 'operation', of: ({ current }) => current && operationText(current) },
+        { label: 'attempt', of: ({ current, attempt }) => current && attempt },
+        { label: 'cached replicas', of: ({ cache, isCacheValid }) => (isCacheValid ? cache?.replicas : null) },
+      ],
     }),
   },
   cast: {

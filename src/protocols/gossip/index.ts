@@ -38,18 +38,15 @@ export const gossip: ProtocolDefinition = defineProtocol({
   kinds: {
     node: kind({
       machine: node,
-      cardFields: ['round', 'learnedIn', { heardAgain: ({ repeats }) => repeats }],
       timers: ['round'],
       // The count of rounds is stored too, so that a restart does not repeat the same random choices.
       durable: ['learnedIn', 'round', 'repeats', 'hasStopped'],
       role: (state) => (state.hasStopped ? 'stopped' : knows(state) ? 'informed' : 'unaware'),
-      describe: ({ round, learnedIn, repeats }) => ({
-        facts: [
-          { name: 'round', value: String(round), stable: true },
-          { name: 'learned in round', value: String(learnedIn ?? '–'), stable: true },
-          { name: 'heard it again', value: String(repeats), stable: true },
-        ],
-      }),
+      facts: [
+        'round',
+        { field: 'learnedIn', label: 'learned in round' },
+        { field: 'heardAgain', label: 'heard it again', of: 'repeats' },
+      ],
     }),
   },
   messages,

@@ -31,37 +31,30 @@ export const headOfLineBlocking = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [
+      timers: ['retransmit', 'ready'],
+      badge: ({ responses }) => (responses.length === 0 ? undefined : `${responses.length} to send`),
+      facts: [
+        { field: 'toSend', label: 'resources to send', of: ({ responses }) => responses.length },
+        { field: 'pending', of: ({ pending }) => pending.length },
+        { field: 'inFlight', label: 'packets not acknowledged', of: ({ inFlight }) => inFlight.length },
         {
-          toSend: ({ responses }) => responses.length,
-          pending: ({ pending }) => pending.length,
-          inFlight: ({ inFlight }) => inFlight.length,
-          toResend: ({ inFlight }) => inFlight.filter(({ lost }) => lost).length,
+          field: 'toResend',
+          label: 'packets to send again',
+          of: ({ inFlight }) => inFlight.filter(({ lost }) => lost).length,
         },
       ],
-      timers: ['retransmit', 'ready'],
-      describe: ({ responses, inFlight }) => ({
-        ...(responses.length === 0 ? {} : { badge: `${responses.length} to send` }),
-        facts: [
-          { name: 'resources to send', value: String(responses.length) },
-          { name: 'packets not acknowledged', value: String(inFlight.length) },
-          { name: 'packets to send again', value: String(inFlight.filter(({ lost }) => lost).length) },
-        ],
-      }),
     }),
     client: kind({
       machine: browser,
       timers: ['requestTimeout'],
       durable: ['load'],
-      describe: ({ version, load, waiting, complete, resources, buffers }) => ({
-        facts: [
-          { name: 'version', value: version, stable: true },
-          { name: 'pages', value: String(load), stable: true },
-          { name: 'complete', value: `${complete.length} of ${resources + 1}` },
-          { name: 'not yet asked for', value: waiting.join(' ') || '–' },
-          { name: 'packets held back', value: String(Object.values(buffers).flatMap(heldIn).length) },
-        ],
-      }),
+      facts: [
+        { label: 'version', of: 'version', stable: true },
+        { label: 'pages', of: 'load' },
+        { label: 'complete', of: ({ complete, resources }) => `${complete.length} of ${resources + 1}` },
+        { label: 'not yet asked for', of: 'waiting' },
+        { label: 'packets held back', of: ({ buffers }) => Object.values(buffers).flatMap(heldIn).length },
+      ],
     }),
   },
   messages,

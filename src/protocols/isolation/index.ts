@@ -1,6 +1,5 @@
 /** Transactions on one database under a chosen isolation level. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -43,37 +42,26 @@ export const isolation = defineProtocol({
   kinds: {
     database: kind({
       machine: database,
-      cardFields: [
-        {
-          commits: ({ committed }) => committed.length,
-          open: ({ open }) => processSet(open.map((one) => one.client)),
-          waiting: ({ waiting }) => processSet(waiting.map((one) => one.client)),
-        },
-      ],
       timers: ['deadlockCheck'],
       // Open transactions are in the log too, so that recovery can roll them back.
       durable: ['versions', 'committed', 'readAt', 'begun', 'open', 'sessions'],
       initial: initialData,
       initialHelp: { KEY: 'the value that the key has at first, as in x=10 y=20' },
       initialOf: (store) => Object.fromEntries(dataOf(store).map(({ key, value }) => [key, value])),
-      describe: (store) => ({
-        badge: LEVEL_TITLES[store.level],
-        facts: [
-          { name: 'data', value: dataOf(store).map(itemText).join(' ') || '–', stable: true },
-          { name: 'commits', value: String(store.committed.length), stable: true },
-          ...store.open.map((txn) => ({
-            name: `locks of ${nameOfTransaction(txn)}`,
-            value:
-              locksOf(store, txn)
-                .map(({ mode, key }) => `${mode} ${key}`)
-                .join(', ') || '–',
-          })),
-          ...store.waiting.map(({ client, statement }) => ({
-            name: `${client} waits to`,
-            value: statementText(statement),
-          })),
-        ],
-      }),
+      badge: ({ level }) => LEVEL_TITLES[level],
+      facts: [
+        { label: 'data', of: (store) => dataOf(store).map(itemText), stable: true },
+        { field: 'commits', label: 'commits', of: ({ committed }) => committed.length, stable: true },
+        { field: 'open', set: ({ open }) => open.map((one) => one.client) },
+        (store) =>
+          store.open.map((txn) => {
+            const locks = locksOf(store, txn).map(({ mode, key }) => `${mode} ${key}`);
+            return { name: `locks of ${nameOfTransaction(txn)}`, value: locks.join(', ') || '–' };
+          }),
+        { field: 'waiting', set: ({ waiting }) => waiting.map((one) => one.client) },
+        ({ waiting }) =>
+          waiting.map((one) => ({ name: `${one.client} waits to`, value: statementText(one.statement) })),
+      ],
     }),
     client,
   },

@@ -1,6 +1,6 @@
 /** One partition of Apache Kafka: a leader, followers that fetch from it, and a controller that says who is in sync. */
 
-import { logField, processSet } from '../../core/sim/define/card-fields.ts';
+import { logField } from '../../core/sim/define/facts.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { broker } from './algorithm/broker.ts';
 import { client } from './algorithm/client.ts';
@@ -39,60 +39,31 @@ export const kafka = defineProtocol({
   kinds: {
     broker: kind({
       machine: broker,
-      cardFields: [
-        'highWatermark',
-        'flushed',
-        {
-          leader: ({ partition }) => partition.leader,
-          isr: ({ partition }) => (partition.leader === null ? [] : processSet(partition.isr)),
-          proposedIsr: ({ proposed }) => proposed && processSet(proposed),
-          log: logField(
-            ({ log }) => log,
-            ({ value }) => value,
-          ),
-          logEpochs: logField(
-            ({ log }) => log,
-            ({ epoch }) => epoch,
-          ),
-          logEndOffset: ({ log }) => log.length,
-        },
-      ],
       timers: ['heartbeat', 'lag'],
       durable: storedOf,
       epoch: { name: 'epoch', of: ({ partition }) => (partition.leader === null ? null : partition.leaderEpoch) },
-      describe: ({ partition, log, flushed, highWatermark, proposed }) => ({
-        facts: [
-          { name: 'leader', value: partition.leader ?? '–' },
-          { name: 'in sync', value: partition.leader === null ? '–' : partition.isr.join(' ') },
-          { name: 'proposed as in sync', value: proposed?.join(' ') ?? '–' },
-          { name: 'log end offset', value: String(log.length) },
-          { name: 'flushed up to', value: String(flushed), stable: true },
-          { name: 'high watermark', value: String(highWatermark), stable: true },
-        ],
-      }),
+      facts: [
+        { field: 'leader', label: 'leader', of: ({ partition }) => partition.leader },
+        { field: 'isr', label: 'in sync', set: ({ partition }) => (partition.leader === null ? [] : partition.isr) },
+        { field: 'proposedIsr', label: 'proposed as in sync', set: 'proposed' },
+        { field: 'log', of: logField(({ value }) => value) },
+        { field: 'logEpochs', of: logField(({ epoch }) => epoch) },
+        { field: 'logEndOffset', label: 'log end offset', of: ({ log }) => log.length },
+        { field: 'flushed', label: 'flushed up to', stable: true },
+        { field: 'highWatermark', label: 'high watermark', stable: true },
+      ],
     }),
     controller: kind({
       machine: controller,
-      cardFields: [
-        {
-          leader: ({ partition }) => partition.leader,
-          leaderEpoch: ({ partition }) => partition.leaderEpoch,
-          isr: ({ partition }) => processSet(partition.isr),
-          eligible: ({ elr }) => processSet(elr),
-          fenced: ({ partition }) => processSet(partition.fenced),
-        },
-      ],
       timers: ['session'],
       durable: ['partition', 'elr', 'lastLeader'],
-      describe: ({ partition, elr }) => ({
-        facts: [
-          { name: 'leader', value: partition.leader ?? '–', stable: true },
-          { name: 'leader epoch', value: String(partition.leaderEpoch), stable: true },
-          { name: 'in sync', value: partition.isr.join(' ') || '–', stable: true },
-          { name: 'eligible', value: elr.join(' ') || '–', stable: true },
-          { name: 'fenced', value: partition.fenced.join(' ') || '–', stable: true },
-        ],
-      }),
+      facts: [
+        { field: 'leader', label: 'leader', of: ({ partition }) => partition.leader, stable: true },
+        { field: 'leaderEpoch', label: 'leader epoch', of: ({ partition }) => partition.leaderEpoch, stable: true },
+        { field: 'isr', label: 'in sync', set: ({ partition }) => partition.isr, stable: true },
+        { field: 'eligible', label: 'eligible', set: 'elr' },
+        { field: 'fenced', label: 'fenced', set: ({ partition }) => partition.fenced, stable: true },
+      ],
     }),
     client,
   },

@@ -48,34 +48,23 @@ const shared = {
   kinds: {
     holder: kind({
       machine: holderMachine,
-      cardFields: [
-        { requests: ({ request }) => request, updates: ({ number }) => number, versionRead: ({ seen }) => seen },
-      ],
       durable: ['request'],
       initial: initialWith(),
       initialHelp: {},
       role: (_, state) => (state === 'holding' ? 'holder' : state),
       roles: ['waiting', 'asking', 'holder'],
       epoch: { name: 'token', of: ({ token }) => token || null },
-      describe: ({ request, token, validUntil, number, seen }) => ({
-        ...(token > 0 ? { badge: `token ${token}` } : {}),
-        facts: [
-          { name: 'requests', value: String(request), stable: true },
-          { name: 'token', value: token > 0 ? String(token) : '–' },
-          { name: 'lease valid until', value: token > 0 ? timeText(validUntil) : '–' },
-          { name: 'updates', value: String(number) },
-          { name: 'version read', value: String(seen) },
-        ],
-      }),
+      badge: ({ token }) => (token > 0 ? `token ${token}` : undefined),
+      facts: [
+        { field: 'requests', label: 'requests', of: 'request' },
+        { label: 'token', of: ({ token }) => (token > 0 ? token : null) },
+        { label: 'lease valid until', of: ({ token, validUntil }) => (token > 0 ? timeText(validUntil) : null) },
+        { field: 'updates', label: 'updates', of: 'number' },
+        { field: 'versionRead', label: 'version read', of: 'seen' },
+      ],
     }),
     store: kind({
       machine: storeMachine,
-      cardFields: [
-        {
-          holder: (state) => leaseIn(state).holder,
-          version: (state) => (state.part === 'store' && clientsJudge(state) ? state.version : null),
-        },
-      ],
       // Those of the Raft inside, where the store is a group.
       extensionTimers: ['electionTimeout', 'heartbeat'],
       durable: (state) => (state.part === 'group' ? stableGroup(state) : stableStore(state)),
@@ -92,35 +81,49 @@ const shared = {
         name: ({ part }) => (part === 'group' ? 'term' : 'token'),
         of: (state) => (state.part === 'group' ? raftOf(state.member).term : state.token || null),
       },
-      describe: (state) => {
+      badge: (state) => {
         const { holder, token } = leaseIn(state);
-        return {
-          badge: holder === null ? 'free' : `${holder} · ${token}`,
-          facts: [
-            { name: 'holder', value: holder ?? 'nobody', stable: state.part === 'group' || keepsHolder(state) },
-            { name: 'last token', value: String(token), stable: state.part === 'group' || keepsToken(state) },
-            state.part === 'store' && clientsJudge(state)
-              ? { name: 'version', value: String(state.version), stable: true }
-              : { name: 'lease ends at', value: holder === null ? '–' : timeText(state.deadline) },
-          ],
-        };
+        return holder === null ? 'free' : `${holder} · ${token}`;
       },
+      facts: [
+        {
+          field: 'holder',
+          label: 'holder',
+          of: (state) => leaseIn(state).holder,
+          none: 'nobody',
+          stable: (state) => state.part === 'group' || keepsHolder(state),
+        },
+        {
+          label: 'last token',
+          of: (one) => leaseIn(one).token,
+          stable: (one) => one.part === 'group' || keepsToken(one),
+        },
+        {
+          field: 'version',
+          label: 'version',
+          of: (state) => (state.part === 'store' && clientsJudge(state) ? state.version : null),
+          none: null,
+          stable: true,
+        },
+        {
+          label: 'lease ends at',
+          of: (state) => leaseIn(state).holder && timeText(state.deadline),
+          when: (state) => state.part === 'group' || !clientsJudge(state),
+        },
+      ],
     }),
     resource: kind({
       machine: resourceMachine,
-      cardFields: ['version'],
       durable: stableResource,
       initial: INITIAL,
       role: () => 'resource',
       roles: ['resource'],
-      describe: (state) => ({
-        badge: `v${state.version} · ${state.token}`,
-        facts: [
-          { name: 'value', value: String(state.value), stable: true },
-          { name: 'version', value: String(state.version), stable: true },
-          { name: 'highest token', value: String(state.token), stable: keepsHighestToken(state) },
-        ],
-      }),
+      badge: ({ version, token }) => `v${version} · ${token}`,
+      facts: [
+        { label: 'value', of: ({ value }) => String(value), stable: true },
+        { field: 'version', label: 'version', stable: true },
+        { label: 'highest token', of: 'token', stable: keepsHighestToken },
+      ],
     }),
   },
   messages,

@@ -36,28 +36,26 @@ export const loadBalancer = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [{ waiting: ({ queue }) => queue.length }, 'garbage'],
       extensionTimers: ['gcPause'],
-      describe: ({ queue }) => ({ facts: [{ name: 'requests in the queue', value: String(queue.length) }] }),
+      facts: [
+        { field: 'waiting', label: 'requests in the queue', of: ({ queue }) => queue.length },
+        { field: 'garbage' },
+      ],
     }),
     balancer: kind({
       machine: balancer,
-      cardFields: [
-        {
-          breakers: ({ backends }) => backends.map(({ breaker }) => breaker.phase),
-          unanswered: ({ backends }) => backends.map(({ unanswered }) => unanswered),
-        },
-      ],
       timers: ['timeout', 'breakerWait'],
       extensionTimers: ['gcTimeout'],
-      describe: ({ backends }) => ({
-        facts: backends.map(({ server, breaker, unanswered }) => ({
-          name: server,
-          value: `breaker ${breaker.phase}, ${unanswered} unanswered`,
-        })),
-      }),
+      facts: [
+        { field: 'breakers', of: ({ backends }) => backends.map(({ breaker }) => breaker.phase) },
+        { field: 'unanswered', of: ({ backends }) => backends.map(({ unanswered }) => unanswered) },
+        ({ backends }) =>
+          backends.map(({ server: name, breaker, unanswered }) => {
+            return { name, value: `breaker ${breaker.phase}, ${unanswered} unanswered` };
+          }),
+      ],
     }),
-    sender: kind({ machine: sender, cardFields: ['rate', 'request'], timers: ['interval'] }),
+    sender: kind({ machine: sender, facts: [{ field: 'rate' }, { field: 'request' }], timers: ['interval'] }),
   },
   extensionsIn: ({ options }) => ((options.gc ?? 'off') === 'off' ? [] : ['gc']),
   cast,

@@ -32,52 +32,47 @@ export const mapreduce = defineProtocol({
   kinds: {
     worker: kind({
       machine: worker,
-      cardFields: [{ task: ({ current }) => current?.task, files: ({ disk }) => disk.length }],
       durable: ['disk'],
-      describe: ({ current, disk }) => ({
-        facts: [
-          { name: 'latest task', value: current?.task ?? '–' },
-          ...disk.map(({ task, reduce, pairs }) => ({
-            name: `${task} for ${reduce}`,
-            value: pairsText(pairs, MOST.words),
-            stable: true,
-          })),
-        ],
-      }),
+      facts: [
+        { field: 'task', label: 'latest task', of: ({ current }) => current?.task },
+        { field: 'files', of: ({ disk }) => disk.length },
+        ({ disk }) =>
+          disk.map(({ task, reduce, pairs }) => {
+            return { name: `${task} for ${reduce}`, value: pairsText(pairs, MOST.words), stable: true };
+          }),
+      ],
     }),
     master: kind({
       machine: master,
-      cardFields: [
+      durable: ['job'],
+      facts: [
+        { field: 'completed', of: ({ completed }) => completed.length },
         {
-          completed: ({ completed }) => completed.length,
-          inProgress: (state) =>
+          field: 'inProgress',
+          of: (state) =>
             state.tasks.filter(
               (name) => !state.completed.some(({ task }) => task === name) && runnersOf(state, name).length > 0,
             ).length,
         },
+        (state) =>
+          state.tasks.map((name) => {
+            const done = state.completed.find(({ task }) => task === name);
+            if (done) return { name, value: `completed on ${done.worker}` };
+            const runners = runnersOf(state, name).map(({ id }) => id);
+            return { name, value: runners.length > 0 ? `in progress on ${runners.join(', ')}` : 'idle' };
+          }),
       ],
-      durable: ['job'],
-      describe: (state) => ({
-        facts: state.tasks.map((name) => {
-          const done = state.completed.find(({ task }) => task === name);
-          const runners = runnersOf(state, name)
-            .map(({ id }) => id)
-            .join(', ');
-          return { name, value: done ? `completed on ${done.worker}` : runners ? `in progress on ${runners}` : 'idle' };
-        }),
-      }),
     }),
     'file-system': kind({
       machine: fileSystem,
-      cardFields: [{ files: ({ published }) => new Set(published.map(({ task }) => task)).size }],
       durable: ['temporary', 'published'],
-      describe: (state) => ({
-        facts: tasksOf('reduce', state.options.reduces).map((task) => ({
-          name: fileOf(task),
-          value: pairsText(contentOf(state.published, task), MOST.words),
-          stable: true,
-        })),
-      }),
+      facts: [
+        { field: 'files', of: ({ published }) => new Set(published.map(({ task }) => task)).size },
+        ({ options, published }) =>
+          tasksOf('reduce', options.reduces).map((task) => {
+            return { name: fileOf(task), value: pairsText(contentOf(published, task), MOST.words), stable: true };
+          }),
+      ],
     }),
   },
   cast,

@@ -48,23 +48,18 @@ export const multiPaxos = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [
-        'promised',
-        'applied',
-        { promises: ({ promises }) => promises.length, nextSlot: ({ next }) => (next === 0 ? null : next) },
-      ],
       storedValue: ({ machine }, key) => machine.items.get(key)?.text,
       durable: DURABLE,
       epoch: { name: 'ballot', of: ({ promised }) => promised },
-      describe: ({ promised, applied, machine, promises, next }) => ({
-        facts: [
-          { name: 'promised', value: promised === null ? '–' : ballotText(promised), stable: true },
-          { name: 'slots applied', value: String(applied), stable: true },
-          { name: 'state', value: stateText(machine), stable: true },
-          { name: 'promises from', value: promises.map(({ from }) => from).join(' ') || '–' },
-          { name: 'next free slot', value: next === 0 ? '–' : String(next) },
-        ],
-      }),
+      facts: [
+        { field: 'promised' },
+        { label: 'promised', of: ({ promised }) => promised && ballotText(promised), stable: true },
+        { field: 'applied', label: 'slots applied' },
+        { label: 'state', of: ({ machine }) => stateText(machine), stable: true },
+        { field: 'promises', of: ({ promises }) => promises.length },
+        { label: 'promises from', of: ({ promises }) => promises.map(({ from }) => from) },
+        { field: 'nextSlot', label: 'next free slot', of: ({ next }) => (next === 0 ? null : next) },
+      ],
     }),
     client,
   },

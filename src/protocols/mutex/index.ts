@@ -1,7 +1,6 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
@@ -30,35 +29,28 @@ export const mutex = defineProtocol({
   kinds: {
     node: kind({
       machine: node,
-      cardFields: [
-        'hasToken',
-        {
-          request: ({ timestamp }) => timestamp,
-          replies: ({ replies }) => processSet(replies),
-          queue: ({ queue }) => queue.map(({ process }) => process),
-          heldBack: ({ early }) => early.length,
-        },
-      ],
       durable: storage,
       initial: { clock: wholeNumber() },
-      describe: ({ clock, timestamp, replies, queue, early, wishes, rules, options }) => ({
-        facts: [
-          {
-            name: options.algorithm === 'lamport' ? 'Lamport clock' : 'highest timestamp',
-            value: String(clock),
-            stable: true,
-          },
-          { name: 'own request', value: timestamp === null ? '–' : `t=${timestamp}` },
-          { name: 'replies from', value: replies.join(' ') || '–' },
-          {
-            name: 'queue',
-            value: queue.map((one) => `${one.process} t=${one.timestamp}`).join(', ') || '–',
-            stable: keepsQueue({ rules }),
-          },
-          { name: 'messages held back', value: String(early.length), stable: true },
-          { name: 'further entries wanted', value: String(wishes) },
-        ],
-      }),
+      facts: [
+        { field: 'hasToken' },
+        { label: 'Lamport clock', of: 'clock', stable: true, when: ({ options }) => options.algorithm === 'lamport' },
+        {
+          label: 'highest timestamp',
+          of: 'clock',
+          stable: true,
+          when: ({ options }) => options.algorithm !== 'lamport',
+        },
+        { field: 'request', label: 'own request', of: 'timestamp', unit: (time) => `t=${time}` },
+        { field: 'replies', label: 'replies from', set: 'replies' },
+        { field: 'queue', of: ({ queue }) => queue.map(({ process }) => process) },
+        {
+          label: 'queue',
+          of: ({ queue }) => queue.map((one) => `${one.process} t=${one.timestamp}`).join(', ') || null,
+          stable: keepsQueue,
+        },
+        { field: 'heldBack', label: 'messages held back', of: ({ early }) => early.length, stable: true },
+        { label: 'further entries wanted', of: 'wishes' },
+      ],
     }),
   },
   messages,

@@ -1,7 +1,7 @@
 /** Nakamoto consensus: proof of work picks who adds a block, and the longest chain wins. */
 
-import { type CardFields, processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, type Fact, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
+import type { Facts } from '../../core/sim/define/facts.ts';
+import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { cast, isMiner, names, SHOP } from './algorithm/cast.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { type Mined, messages, steps } from './algorithm/messages.ts';
@@ -18,13 +18,12 @@ import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
-const NODE_FIELDS: CardFields<Node> = [
-  {
-    tip: ({ best }) => best.tip.id,
-    height: ({ best }) => best.tip.height,
-    blocks: ({ chains }) => chains.size - 1,
-    pendingPayments: (node) => pendingPayments(node).length,
-  },
+const NODE_FACTS: Facts<Node> = [
+  { field: 'tip', label: 'tip', of: ({ best }) => best.tip.id, stable: true },
+  { field: 'height', of: ({ best }) => best.tip.height },
+  { field: 'blocks', label: 'blocks stored', of: ({ chains }) => chains.size - 1, stable: true },
+  { field: 'pendingPayments', of: (node) => pendingPayments(node).length },
+  { label: 'pending payments of', of: (node) => pendingPayments(node).map(({ payer }) => payer), stable: true },
 ];
 
 const PROMPTS: readonly Prompt[] = [
@@ -39,18 +38,6 @@ function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly 
   return processes.includes(SHOP) ? PROMPTS : PROMPTS.slice(0, 1);
 }
 
-function describeNode(node: Node, own: Fact) {
-  const { best, chains } = node;
-  const pending = pendingPayments(node).map(({ payer }) => payer);
-  const facts = [
-    { name: 'tip', value: best.tip.id },
-    { name: 'blocks stored', value: String(chains.size - 1) },
-    { name: 'pending payments of', value: pending.join(' ') || '–' },
-    own,
-  ];
-  return { badge: best.tip.id, facts: facts.map((fact) => ({ ...fact, stable: true })) };
-}
-
 export const nakamoto = defineProtocol({
   id: 'nakamoto',
   title: 'Nakamoto consensus',
@@ -63,20 +50,21 @@ export const nakamoto = defineProtocol({
     miner: kind({
       machine: miner,
       makesWords: true,
-      cardFields: [
-        ...NODE_FIELDS,
-        { secretTip: ({ secret }) => secret?.tip.id, secretHeight: ({ secret }) => secret?.tip.height },
-      ],
       timers: ['proofOfWork'],
       durable: ['chains', 'best', 'payments', 'secret', 'disk', 'invalidBlocks'],
-      describe: (state) => describeNode(state, { name: 'secret tip', value: state.secret?.tip.id ?? '–' }),
+      badge: ({ best }) => best.tip.id,
+      facts: [
+        ...NODE_FACTS,
+        { field: 'secretTip', label: 'secret tip', of: ({ secret }) => secret?.tip.id, stable: true },
+        { field: 'secretHeight', of: ({ secret }) => secret?.tip.height },
+      ],
     }),
     shop: kind({
       machine: shop,
       makesWords: true,
-      cardFields: [...NODE_FIELDS, { deliveredTo: ({ served }) => processSet(served) }],
       durable: ['chains', 'best', 'payments', 'served', 'trusted'],
-      describe: (state) => describeNode(state, { name: 'delivered to', value: state.served.join(' ') || '–' }),
+      badge: ({ best }) => best.tip.id,
+      facts: [...NODE_FACTS, { field: 'deliveredTo', label: 'delivered to', set: 'served' }],
     }),
   },
   cast,

@@ -8,7 +8,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { commandText, entryText, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { replica } from './algorithm/replica.ts';
-import { openSlots } from './algorithm/state.ts';
+import { openSlots, type Replica } from './algorithm/state.ts';
 import { agreement, linearizable, situations } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
@@ -18,6 +18,9 @@ import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
+
+const certificates = (state: Replica) =>
+  openSlots(state).flatMap(({ prepared }) => (prepared === null ? [] : entryText(prepared)));
 
 export const pbft = defineProtocol({
   id: 'pbft',
@@ -32,31 +35,20 @@ export const pbft = defineProtocol({
   kinds: {
     replica: kind({
       machine: replica,
-      cardFields: [
-        'executed',
-        'checkpoint',
-        {
-          prepared: (state) => openSlots(state).filter(({ prepared }) => prepared !== null).length,
-          waiting: ({ pending }) => pending.length,
-        },
-      ],
       storedValue: ({ machine }, key) => machine.items.get(key)?.text,
       timers: ['viewTimeout'],
       // A replica that forgot its votes could vote twice, and would count as a liar.
       durable: ({ self: _self, awaited: _awaited, ...stored }) => stored,
       epoch: { name: 'view', of: ({ view }) => view },
-      describe: (state) => {
-        const certificates = openSlots(state).flatMap(({ prepared }) => (prepared === null ? [] : entryText(prepared)));
-        return {
-          facts: [
-            { name: 'executed up to', value: String(state.executed) },
-            { name: 'state', value: stateText(state.machine) },
-            { name: 'stable checkpoint', value: String(state.checkpoint) },
-            { name: 'prepared certificates', value: certificates.join(', ') || '–' },
-            { name: 'waits for', value: state.pending.map(commandText).join(', ') || '–' },
-          ].map((fact) => ({ ...fact, stable: true })),
-        };
-      },
+      facts: [
+        { field: 'executed', label: 'executed up to', stable: true },
+        { label: 'state', of: ({ machine }) => stateText(machine), stable: true },
+        { field: 'checkpoint', label: 'stable checkpoint', stable: true },
+        { field: 'prepared', of: (state) => certificates(state).length },
+        { label: 'prepared certificates', of: (one) => certificates(one).join(', ') || null, stable: true },
+        { field: 'waiting', of: ({ pending }) => pending.length },
+        { label: 'waits for', of: ({ pending }) => pending.map(commandText).join(', ') || null, stable: true },
+      ],
     }),
     client,
   },

@@ -1,6 +1,6 @@
 /** Primary-backup replication: one server takes the writes and ships its log, and a monitor replaces it when it fails. */
 
-import { logField, processSet } from '../../core/sim/define/card-fields.ts';
+import { logField } from '../../core/sim/define/facts.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { keepsEpoch, monitor, monitorStorage } from './algorithm/failover.ts';
@@ -34,52 +34,30 @@ export const primaryBackup = defineProtocol({
     server: kind({
       machine: server,
       storedValue: ({ log }, key) => valueAt(log, log.length, key),
-      cardFields: [
-        'primary',
-        'logEpoch',
-        {
-          log: logField(
-            ({ log }) => log,
-            ({ entry }) => entry.value,
-          ),
-          logLength: ({ log }) => log.length,
-          committed: ({ commit }) => commit,
-          heldReads: ({ held }) => held.length,
-        },
-      ],
       timers: ['maxLag'],
       durable: DURABLE,
       epoch: { name: 'epoch', of: ({ epoch }) => epoch },
-      describe: ({ epoch, primary, log, logEpoch, commit, held }) => ({
-        facts: [
-          { name: 'epoch', value: String(epoch), stable: true },
-          { name: 'primary', value: primary ?? '–', stable: true },
-          { name: 'log length', value: String(log.length), stable: true },
-          { name: 'log from epoch', value: String(logEpoch), stable: true },
-          { name: 'committed', value: String(commit), stable: true },
-          { name: 'holds reads of', value: held.map((read) => read.client).join(' ') || '–' },
-        ],
-      }),
+      facts: [
+        { label: 'epoch', of: 'epoch' },
+        'primary',
+        { field: 'log', of: logField(({ entry }) => entry.value) },
+        { field: 'logLength', label: 'log length', of: ({ log }) => log.length, stable: true },
+        { field: 'logEpoch', label: 'log from epoch' },
+        { field: 'committed', label: 'committed', of: 'commit' },
+        { field: 'heldReads', of: ({ held }) => held.length },
+        { label: 'holds reads of', of: ({ held }) => held.map((read) => read.client) },
+      ],
     }),
     monitor: kind({
       machine: monitor,
-      cardFields: [
-        'primary',
-        {
-          members: ({ members }) => processSet(members),
-          answers: ({ answers }) => processSet(answers.map((answer) => answer.server)),
-        },
-      ],
       durable: monitorStorage,
       epoch: { name: 'epoch', of: ({ epoch }) => epoch },
-      describe: (state) => ({
-        facts: [
-          { name: 'epoch', value: String(state.epoch), stable: keepsEpoch(state) },
-          { name: 'primary', value: state.primary ?? '–', stable: keepsEpoch(state) },
-          { name: 'members', value: state.members.join(' '), stable: true },
-          { name: 'answers from', value: state.answers.map((answer) => answer.server).join(' ') || '–' },
-        ],
-      }),
+      facts: [
+        { label: 'epoch', of: 'epoch', stable: keepsEpoch },
+        { field: 'primary', label: 'primary', stable: keepsEpoch },
+        { field: 'members', label: 'members', set: 'members', stable: true },
+        { field: 'answers', label: 'answers from', set: ({ answers }) => answers.map((answer) => answer.server) },
+      ],
     }),
     client,
   },

@@ -1,13 +1,12 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/machine.ts';
 import { type Member, messages, steps } from './algorithm/messages.ts';
 import { options, SOURCE } from './algorithm/options.ts';
-import { supporters, supportNeeded } from './algorithm/state.ts';
+import { type MemberState, supporters, supportNeeded } from './algorithm/state.ts';
 import {
   actsWhileDead,
   actsWithConsent,
@@ -25,6 +24,8 @@ import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
+const heardBy = (state: MemberState) => supporters(state, state.sent.at(-1)?.at ?? 0);
+
 export const quorumMembership = defineProtocol({
   id: 'quorum-membership',
   title: 'Quorum membership',
@@ -37,29 +38,21 @@ export const quorumMembership = defineProtocol({
   kinds: {
     member: kind({
       machine: member,
-      cardFields: [
-        {
-          votedDead: ({ votes }) => processSet(votes.map(({ process }) => process)),
-          declaredDead: ({ dead }) => processSet(dead.map(({ process }) => process)),
-        },
-      ],
       durable: ['epoch', 'votes', 'dead'],
       timers: ['heartbeat', 'interval'],
       initial: (values) => readFields({ epoch: wholeNumber(1) }, values),
       initialHelp: { epoch: 'a whole number from 1 to 1000000' },
       epoch: { name: 'epoch', of: ({ epoch }) => epoch },
-      describe: (state, role) => {
-        const granted = supporters(state, state.sent.at(-1)?.at ?? 0);
-        return {
-          facts: [
-            { name: 'epoch', value: String(state.epoch), stable: true },
-            { name: 'has voted dead', value: namesOf(state.votes), stable: true },
-            { name: 'declared dead', value: namesOf(state.dead), stable: true },
-            { name: 'heard by', value: granted.join(' ') },
-          ],
-          ...(role === 'member' ? {} : { votes: { granted, needed: supportNeeded(state) } }),
-        };
-      },
+      facts: [
+        { label: 'epoch', of: 'epoch' },
+        { field: 'votedDead', set: ({ votes }) => votes.map(({ process }) => process) },
+        { label: 'has voted dead', of: ({ votes }) => namesOf(votes), stable: true },
+        { field: 'declaredDead', set: ({ dead }) => dead.map(({ process }) => process) },
+        { label: 'declared dead', of: ({ dead }) => namesOf(dead), stable: true },
+        { label: 'heard by', of: heardBy, none: '' },
+      ],
+      votes: (state, role) =>
+        role === 'member' ? undefined : { granted: heardBy(state), needed: supportNeeded(state) },
     }),
   },
   messages,

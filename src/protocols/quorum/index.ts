@@ -1,7 +1,6 @@
 /** Leaderless replication with read and write quorums: ABD's write-back, and the repairs of Amazon's Dynamo. */
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { client, clientStorage } from './algorithm/client.ts';
 import { entryText } from './algorithm/entry.ts';
@@ -37,40 +36,33 @@ export const quorum = defineProtocol({
       timers: ['compare'],
       durable: replicaStorage,
       ...initialReplica,
-      describe: (state) => ({
-        facts: state.entries.entries().map(([name, { value, version, writer }]) => ({
-          name,
-          value: `${value} (v${version} by ${writer})`,
-          stable: keepsValues(state),
-        })),
-      }),
+      facts: [
+        (state) =>
+          state.entries.entries().map(([name, { value, version, writer }]) => {
+            return { name, value: `${value} (v${version} by ${writer})`, stable: keepsValues(state) };
+          }),
+      ],
     }),
     standIn: kind({
       machine: standIn,
-      cardFields: [
-        { hints: ({ hints }) => hints.length, hintsFor: ({ hints }) => processSet(hints.map(({ hint }) => hint)) },
-      ],
       timers: ['handoff'],
       durable: ['hints'],
-      describe: ({ hints }) => ({
-        facts: hints.map(({ hint, entry }) => ({
-          name: `${entry.key} for ${hint}`,
-          value: entryText(entry),
-          stable: true,
-        })),
-      }),
+      facts: [
+        { field: 'hints', of: ({ hints }) => hints.length },
+        { field: 'hintsFor', set: ({ hints }) => hints.map(({ hint }) => hint) },
+        ({ hints }) =>
+          hints.map(({ hint, entry }) => ({ name: `${entry.key} for ${hint}`, value: entryText(entry), stable: true })),
+      ],
     }),
     client: kind({
       machine: client,
       durable: clientStorage,
-      describe: ({ round, request, queue }) => ({
-        facts: [
-          { name: 'operation', value: round === null ? 'none' : operationText(round.operation) },
-          { name: 'answered', value: round?.heard.join(' ') || '–' },
-          { name: 'requests', value: String(request), stable: true },
-          { name: 'waiting', value: String(queue.length) },
-        ],
-      }),
+      facts: [
+        { label: 'operation', of: ({ round }) => round && operationText(round.operation), none: 'none' },
+        { label: 'answered', of: ({ round }) => round?.heard },
+        { label: 'requests', of: 'request', stable: true },
+        { label: 'waiting', of: ({ queue }) => queue.length },
+      ],
     }),
   },
   cast: {

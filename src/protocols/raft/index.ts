@@ -1,7 +1,6 @@
 /** Raft (Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”, extended version, 2014). */
 
 import { fail, ok } from '../../core/base/result.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol } from '../../core/sim/define/define-protocol.ts';
 import { kind } from '../../core/sim/define/kind.ts';
 import { readRuns } from '../../core/sim/define/runs.ts';
@@ -10,17 +9,16 @@ import { raftClient } from './algorithm/client.ts';
 import { extensionFlaws, extensionListing } from './algorithm/extension-listing.ts';
 import { earlierWrites, parseInitial, whyImpossibleStart } from './algorithm/initial.ts';
 import { flaws, listing } from './algorithm/listing.ts';
-import { compactedIndex, lastIndex, termAt, termsOf } from './algorithm/log.ts';
+import { termsOf } from './algorithm/log.ts';
 import { raftProcess } from './algorithm/machine.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
-import { configurationOf } from './algorithm/quorum.ts';
 import { FEWEST_VOTERS, persistent } from './algorithm/state.ts';
 import { serverClaims } from './claims/claims.ts';
 import { converges, linearizable, readsInOrder } from './claims/reads.ts';
 import { raftSituations } from './claims/situations.ts';
 import { controls } from './controls.ts';
-import { describeServer, roleOf } from './figures/describe.ts';
+import { facts, roleOf, votesOf } from './figures/describe.ts';
 import { logsScene } from './figures/logs-scene.ts';
 import { heldCaption, scene, sceneCaption } from './figures/scene.ts';
 import rooms from './raft.rooms?raw';
@@ -50,16 +48,6 @@ export const raft = defineProtocol({
   kinds: {
     server: kind({
       machine: raftProcess,
-      cardFields: [
-        'leader',
-        {
-          votes: ({ votes }) => processSet(votes),
-          lastLogIndex: ({ log }) => lastIndex(log),
-          lastLogTerm: ({ log }) => termAt(log, lastIndex(log)),
-          snapshotIndex: ({ log }) => compactedIndex(log),
-          voters: (state) => processSet(configurationOf(state).voters),
-        },
-      ],
       storedValue: ({ state }, key) => state.values.get(key),
       durable: persistent,
       initial: parseInitial,
@@ -72,7 +60,9 @@ export const raft = defineProtocol({
       fields: ['commitIndex', 'lastApplied'],
       epoch: { name: 'term', title: strings.term, of: ({ term }) => term },
       role: roleOf,
-      describe: describeServer,
+      facts,
+      votes: (state, role) =>
+        ['pre-candidate', 'candidate', 'leader'].includes(role) ? votesOf(state, role === 'leader') : undefined,
       extensionTimers: ['checkQuorum', 'snapshotWritten', 'catchUp', 'transferTimeout'],
     }),
     client: raftClient,

@@ -28,12 +28,10 @@ export const routing = defineProtocol({
       timers: ['update', 'timeout', 'packet'],
       // So that no two packets have the same number.
       durable: ['packets'],
-      cardFields: [
-        {
-          hops: ({ route }) => route?.hops ?? null,
-          next: ({ route }) => route?.next ?? null,
-          path: ({ route }) => route?.path ?? [],
-        },
+      facts: [
+        { field: 'hops', of: ({ route }) => route?.hops },
+        { field: 'next', of: ({ route }) => route?.next },
+        { field: 'path', of: ({ route }) => route?.path ?? [] },
       ],
     }),
   },

@@ -1,11 +1,10 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
 
-import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
 import { ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './algorithm/options.ts';
 import { keepsOutbox, service, serviceStorage } from './algorithm/service.ts';
-import type { Service } from './algorithm/transactions.ts';
 import {
   allOrNothing,
   atMostOnce,
@@ -24,14 +23,8 @@ import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
-function factsOf(state: Service): readonly Fact[] {
-  const { id, outcomes, balance, books, lamps, outbox } = state;
-  const data = id === ORDERS ? { orders: outcomes.size } : id === PAYMENTS ? { balance } : { books, lamps };
-  return [
-    ...Object.entries(data).map(([name, value]) => ({ name, value: String(value), stable: true })),
-    { name: 'messages to send', value: String(outbox.length), stable: keepsOutbox(state) },
-  ];
-}
+/** Only the service that keeps it has the row. */
+const kept = (name: string) => ({ field: name, label: name, none: null, stable: true });
 
 export const saga = defineProtocol({
   id: 'saga',
@@ -46,17 +39,14 @@ export const saga = defineProtocol({
   kinds: {
     service: kind({
       machine: service,
-      cardFields: [
-        {
-          orders: ({ id, outcomes }) => (id === ORDERS ? outcomes.size : null),
-          balance: ({ id, balance }) => (id === PAYMENTS ? balance : null),
-          books: ({ id, books }) => (id === ORDERS || id === PAYMENTS ? null : books),
-          lamps: ({ id, lamps }) => (id === ORDERS || id === PAYMENTS ? null : lamps),
-          outbox: ({ outbox }) => outbox.length,
-        },
-      ],
       durable: serviceStorage,
-      describe: (state) => ({ facts: factsOf(state) }),
+      facts: [
+        { ...kept('orders'), of: ({ id, outcomes }) => (id === ORDERS ? outcomes.size : null) },
+        { ...kept('balance'), of: ({ id, balance }) => (id === PAYMENTS ? balance : null) },
+        { ...kept('books'), of: ({ id, books }) => (id === ORDERS || id === PAYMENTS ? null : books) },
+        { ...kept('lamps'), of: ({ id, lamps }) => (id === ORDERS || id === PAYMENTS ? null : lamps) },
+        { field: 'outbox', label: 'messages to send', of: ({ outbox }) => outbox.length, stable: keepsOutbox },
+      ],
     }),
     client: retryingClient<undefined, typeof messages>({
       memory: () => undefined,

@@ -21,7 +21,7 @@ export const skeleton = defineProtocol({
   kinds: {
     process: kind({
       machine: pinger,
-      cardFields: ['answered'],
+      facts: [{ field: 'answered' }],
       durable: (state) => ({ round: keepsCount(state) ? state.round : 0 }),
       initial: { round: wholeNumber() },
       epoch: { name: 'round', of: ({ round }) => round },

@@ -1,7 +1,6 @@
 /** The snapshot algorithm of Chandy and Lamport, over accounts that pay each other. */
 
 import { fail, ok } from '../../core/base/result.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { account } from './algorithm/account.ts';
@@ -52,25 +51,18 @@ export const snapshot = defineProtocol({
   kinds: {
     account: kind({
       machine: account,
-      cardFields: [
-        'balance',
-        {
-          latestSnapshot: ({ latest }) => latest,
-          awaitsMarkers: ({ recording }) => processSet(recording.flatMap(({ awaited }) => awaited)),
-        },
-      ],
       timers: ['payment', 'markers'],
       durable: ['balance', 'payments', 'latest', 'recording', 'finished'],
-      describe: ({ balance, latest, recording }) => ({
-        facts: [
-          { name: 'balance', value: dollars(balance) },
-          { name: 'latest snapshot', value: String(latest) },
-          {
-            name: 'awaits markers of',
-            value: [...new Set(recording.flatMap(({ awaited }) => awaited))].join(' ') || '–',
-          },
-        ].map((fact) => ({ ...fact, stable: true })),
-      }),
+      facts: [
+        { field: 'balance', label: 'balance', unit: dollars },
+        { field: 'latestSnapshot', label: 'latest snapshot', of: 'latest' },
+        {
+          field: 'awaitsMarkers',
+          label: 'awaits markers of',
+          set: ({ recording }) => [...new Set(recording.flatMap(({ awaited }) => awaited))],
+          stable: true,
+        },
+      ],
     }),
   },
   messages,

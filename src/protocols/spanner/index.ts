@@ -1,6 +1,5 @@
 /** Spanner: two-phase commit between replicated groups, and reads at a timestamp that need no locks. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { isInCharge, peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { cast, dollars, names } from './algorithm/accounts.ts';
@@ -25,6 +24,8 @@ import { measures, waitsFor, work } from './story/work.ts';
 /** The inspector lists only the newest versions. */
 const LISTED_VERSIONS = 4;
 
+const leads = ({ member }: Server) => isInCharge(member);
+
 export const spanner = defineProtocol({
   id: 'spanner',
   title: 'Spanner',
@@ -41,18 +42,26 @@ export const spanner = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [
-        {
-          balance: ({ ledger }) => ledger.versions.get(ledger.versions.length - 1)?.balance,
-          lockedBy: ({ lock }) => lock?.transfer.client,
-          waiting: ({ waiting }) => processSet(waiting.map((one) => one.client)),
-        },
-      ],
       timers: ['electionTimeout', 'heartbeat'],
       durable: ({ member }) => storageOf(member),
       role: ({ member }) => String(member.raft.value),
       epoch: { name: 'term', of: ({ member }) => raftOf(member).term },
-      describe,
+      facts: [
+        { field: 'balance', of: ({ ledger }) => ledger.versions.get(ledger.versions.length - 1)?.balance },
+        ({ ledger: { versions } }) =>
+          versions
+            .slice(Math.max(0, versions.length - LISTED_VERSIONS))
+            .map(({ balance, timestamp }) => ({ name: `from timestamp ${timestamp}`, value: dollars(balance) })),
+        { field: 'lockedBy', label: 'locked by', of: ({ lock }) => lock?.transfer.client, when: leads },
+        {
+          field: 'waiting',
+          label: 'waiting for the lock',
+          set: ({ waiting }) => waiting.map((one) => one.client),
+          when: leads,
+        },
+        { label: 'safe time', of: safeTime, when: leads },
+        { label: 'lease until', of: ({ ledger }) => ledger.leaseEnd, when: leads },
+      ],
     }),
     client: kind({ machine: client, durable: ['attempt'] }),
   },
@@ -78,17 +87,3 @@ export const spanner = defineProtocol({
   rooms,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
-
-function describe(state: Server) {
-  const { ledger, lock, waiting, member } = state;
-  const versions = ledger.versions
-    .slice(Math.max(0, ledger.versions.length - LISTED_VERSIONS))
-    .map(({ balance, timestamp }) => ({ name: `from timestamp ${timestamp}`, value: dollars(balance) }));
-  const asLeader = [
-    { name: 'locked by', value: lock?.transfer.client ?? '–' },
-    { name: 'waiting for the lock', value: waiting.map((one) => one.client).join(' ') || '–' },
-    { name: 'safe time', value: String(safeTime(state)) },
-    { name: 'lease until', value: String(ledger.leaseEnd) },
-  ];
-  return { facts: [...versions, ...(isInCharge(member) ? asLeader : [])] };
-}

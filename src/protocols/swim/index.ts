@@ -1,6 +1,5 @@
 /** SWIM: group membership by random probes, with suspicions that a node can refute. */
 
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { entryOf, hasLeft, type Member, othersWith } from './algorithm/list.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -29,30 +28,22 @@ export const swim = defineProtocol({
   kinds: {
     member: kind({
       machine: member,
-      cardFields: [
-        {
-          waitsFor: ({ probe }) => probe?.target,
-          alive: ({ list }) => membersThatAre('alive', list),
-          suspects: ({ list }) => membersThatAre('suspect', list),
-          dead: ({ list }) => membersThatAre('dead', list),
-        },
-      ],
       timers: ['period', 'pingTimeout'],
       durable: memberStorage,
       initial: { incarnation: wholeNumber() },
       initialOf: (state) => ({ incarnation: entryOf(state, state.id).incarnation }),
       role: (state) => (hasLeft(state) ? 'left' : othersWith(state, 'suspect').length > 0 ? 'suspecting' : 'member'),
       epoch: { name: 'incarnation', of: (state) => entryOf(state, state.id).incarnation },
-      describe: ({ id, list, probe, options: { forgetIncarnation } }) => ({
-        facts: [
-          { name: 'waits for', value: probe?.target ?? '–' },
-          ...list.map(({ member: name, status, incarnation }) => ({
-            name,
-            value: `${status}, incarnation ${incarnation}`,
-            stable: name === id && !forgetIncarnation,
-          })),
-        ],
-      }),
+      facts: [
+        { field: 'waitsFor', label: 'waits for', of: ({ probe }) => probe?.target },
+        { field: 'alive', set: ({ list }) => membersThatAre('alive', list) },
+        { field: 'suspects', set: ({ list }) => membersThatAre('suspect', list) },
+        { field: 'dead', set: ({ list }) => membersThatAre('dead', list) },
+        ({ id, list, options: { forgetIncarnation } }) =>
+          list.map(({ member: name, status, incarnation }) => {
+            return { name, value: `${status}, incarnation ${incarnation}`, stable: name === id && !forgetIncarnation };
+          }),
+      ],
     }),
   },
   messages,
@@ -82,5 +73,5 @@ export const swim = defineProtocol({
 });
 
 function membersThatAre(wanted: Status, list: Member['list']) {
-  return processSet(list.filter(({ status }) => status === wanted).map((one) => one.member));
+  return list.filter(({ status }) => status === wanted).map((one) => one.member);
 }

@@ -1,7 +1,3 @@
-/** What the four protocols on this connection have in common: the same ends, watched for different claims. */
-
-import { inMs } from '../../core/base/words.ts';
-import { asMs } from '../../core/sim/define/card-fields.ts';
 import {
   defineProtocol,
   draw,
@@ -16,42 +12,39 @@ import { tcpProcess } from './algorithm/machine.ts';
 import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { inFlight } from './algorithm/sending.ts';
-import { numberOf, STATES } from './algorithm/state.ts';
+import { numberOf, STATES, type TcpContext } from './algorithm/state.ts';
 import { tolerance } from './story/tolerance.ts';
 import { measures, streamWork, waitsFor } from './story/work.ts';
 
+const acknowledged = ({ send, total }: TcpContext) => Math.max(0, Math.min(send.una - 1, total));
+
 const end = kind({
   machine: tcpProcess,
-  cardFields: [
+  epoch: { name: 'connection', of: (end) => (end.connection === 0 ? null : numberOf(end)) },
+  badge: (state) => (state.connection === 0 ? undefined : `#${numberOf(state)}`),
+  facts: [
+    { field: 'acknowledged', of: acknowledged },
+    { label: 'acknowledged', of: (state) => `${acknowledged(state)} of ${state.total} bytes` },
+    { field: 'inFlight', label: 'in flight', of: inFlight, unit: bytes },
     {
-      acknowledged: ({ send, total }) => Math.max(0, Math.min(send.una - 1, total)),
-      inFlight: inFlight,
-      usableWindow: ({ send }) => Math.max(0, send.edge - send.next),
-      cwnd: ({ congestion }) => congestion.cwnd,
-      ssthresh: ({ congestion }) => congestion.ssthresh,
-      srtt: ({ timing }) => asMs(timing.srtt),
-      rto: ({ timing }) => asMs(timing.rto),
-      read: ({ receive }) => receive.read,
-      buffered: ({ receive }) => receive.unread.length,
-      outOfOrder: ({ receive }) => receive.held.reduce((sum, { data }) => sum + data.length, 0),
+      field: 'usableWindow',
+      label: 'room at the other end',
+      of: ({ send }) => Math.max(0, send.edge - send.next),
+      unit: bytes,
+    },
+    { field: 'cwnd', label: 'congestion window', of: ({ congestion }) => congestion.cwnd, unit: bytes },
+    { field: 'ssthresh', label: 'slow start threshold', of: ({ congestion }) => congestion.ssthresh, unit: bytes },
+    { field: 'srtt', label: 'smoothed round trip', micros: ({ timing }) => timing.srtt, none: 'not measured' },
+    { field: 'rto', label: 'retransmission timeout', micros: ({ timing }) => timing.rto },
+    { field: 'read', label: 'read by the application', of: ({ receive }) => receive.read, unit: bytes },
+    { field: 'buffered', label: 'in the receive buffer', of: ({ receive }) => receive.unread.length, unit: bytes },
+    {
+      field: 'outOfOrder',
+      label: 'held out of order',
+      of: ({ receive }) => receive.held.reduce((sum, { data }) => sum + data.length, 0),
+      unit: bytes,
     },
   ],
-  epoch: { name: 'connection', of: (end) => (end.connection === 0 ? null : numberOf(end)) },
-  describe: ({ send, receive, congestion, timing, total, connection, life }) => ({
-    ...(connection === 0 ? {} : { badge: `#${numberOf({ life, connection })}` }),
-    facts: [
-      { name: 'acknowledged', value: `${Math.max(0, Math.min(send.una - 1, total))} of ${total} bytes` },
-      { name: 'in flight', value: bytes(inFlight({ send })) },
-      { name: 'room at the other end', value: bytes(Math.max(0, send.edge - send.next)) },
-      { name: 'congestion window', value: bytes(congestion.cwnd) },
-      { name: 'slow start threshold', value: bytes(congestion.ssthresh) },
-      { name: 'smoothed round trip', value: timing.srtt === undefined ? 'not measured' : inMs(timing.srtt) },
-      { name: 'retransmission timeout', value: inMs(timing.rto) },
-      { name: 'read by the application', value: bytes(receive.read) },
-      { name: 'in the receive buffer', value: bytes(receive.unread.length) },
-      { name: 'held out of order', value: bytes(receive.held.reduce((sum, { data }) => sum + data.length, 0)) },
-    ],
-  }),
 });
 
 const state = (title: string, tone: Tone) => ({ title, says: `is in state ${title}`, tone });

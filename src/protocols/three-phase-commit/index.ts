@@ -2,7 +2,6 @@
 
 import { own } from '../../core/base/own.ts';
 import { ok } from '../../core/base/result.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import {
   cast,
@@ -43,38 +42,33 @@ export const threePhaseCommit = defineProtocol({
   kinds: {
     coordinator: kind({
       machine: coordinator,
-      cardFields: [
-        {
-          txn: ({ current }) => current?.txn,
-          votes: ({ yes }) => processSet(yes),
-          acksMissing: ({ awaited }) => processSet(awaited),
-        },
-      ],
       durable: ['txn', 'current', 'answered', 'decided'],
       fields: ({ current, decided }) => ({ decision: current === null ? latestDecision(decided) : null }),
-      describe: ({ current, yes, awaited }) => ({
-        badge: current === null ? 'coordinator' : `txn ${current.txn}`,
-        facts: [
-          { name: 'transaction', value: current === null ? '–' : `${current.key}=${current.value}`, stable: true },
-          { name: 'votes yes', value: yes.join(' ') || '–' },
-          { name: 'acks missing', value: awaited.join(' ') || '–' },
-        ],
-      }),
+      badge: ({ current }) => (current === null ? 'coordinator' : `txn ${current.txn}`),
+      facts: [
+        { field: 'txn', of: ({ current }) => current?.txn },
+        { label: 'transaction', of: ({ current }) => current && `${current.key}=${current.value}`, stable: true },
+        { field: 'votes', label: 'votes yes', set: 'yes' },
+        { field: 'acksMissing', label: 'acks missing', set: 'awaited' },
+      ],
     }),
     participant: kind({
       machine: participant,
-      cardFields: [{ txn: ({ prepared }) => prepared?.txn, coordinator: ({ prepared, leader }) => prepared && leader }],
       storedValue: ({ values }, key) => own(values, key),
       durable: ['values', 'prepared', 'decided'],
       fields: databaseFields,
-      describe: ({ prepared, values, leader }) => ({
-        ...(prepared === null ? {} : { badge: `${prepared.key}=${prepared.value}?` }),
-        facts: [
-          { name: 'voted yes on', value: prepared === null ? '–' : `transaction ${prepared.txn}`, stable: true },
-          { name: 'coordinator', value: prepared === null ? '–' : leader },
-          ...Object.entries(values).map(([name, value]) => ({ name, value, stable: true })),
-        ],
-      }),
+      badge: ({ prepared }) => prepared && `${prepared.key}=${prepared.value}?`,
+      facts: [
+        {
+          field: 'txn',
+          label: 'voted yes on',
+          of: ({ prepared }) => prepared?.txn,
+          unit: (txn) => `transaction ${txn}`,
+          stable: true,
+        },
+        { field: 'coordinator', label: 'coordinator', of: ({ prepared, leader }) => prepared && leader },
+        ({ values }) => Object.entries(values).map(([name, value]) => ({ name, value, stable: true })),
+      ],
     }),
     client,
   },

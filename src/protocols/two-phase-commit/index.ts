@@ -1,7 +1,6 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
 
 import { own } from '../../core/base/own.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, fewest, kind, readRuns } from '../../core/sim/define.ts';
 import { cast, client, names } from './algorithm/cast.ts';
 import { coordinator, coordinatorStorage, keepsCommit } from './algorithm/coordinator.ts';
@@ -36,48 +35,42 @@ export const twoPhaseCommit = defineProtocol({
   kinds: {
     coordinator: kind({
       machine: coordinator,
-      cardFields: [
-        {
-          txn: ({ current }) => current?.txn,
-          votes: ({ yes }) => processSet(yes),
-          unconfirmed: ({ unconfirmed }) => unconfirmed.filter(({ by }) => by.length > 0).map(({ txn }) => txn),
-        },
-      ],
       timers: ['repeat'],
       durable: coordinatorStorage,
       ...initialCoordinator,
-      describe: (state) => {
-        const { current, unconfirmed, yes, participants } = state;
-        const needed = fewest(participants.length, (votes) => hasEnoughVotes(state, { votes }));
-        const open = unconfirmed.filter(({ by }) => by.length > 0).map(({ txn }) => txn);
-        return {
-          badge: current === null ? 'coordinator' : `txn ${current.txn}`,
-          ...(current === null ? {} : { votes: { granted: yes, needed } }),
-          facts: [
-            { name: 'voting on', value: current === null ? '–' : `${current.key}=${current.value}` },
-            { name: 'votes counted', value: yes.join(' ') || '–' },
-            { name: 'committed, not confirmed', value: open.join(' ') || '–', stable: keepsCommit(state) },
-          ],
-        };
+      badge: ({ current }) => (current === null ? 'coordinator' : `txn ${current.txn}`),
+      facts: [
+        { field: 'txn', of: ({ current }) => current?.txn },
+        { label: 'voting on', of: ({ current }) => current && `${current.key}=${current.value}` },
+        { field: 'votes', label: 'votes counted', set: 'yes' },
+        {
+          field: 'unconfirmed',
+          label: 'committed, not confirmed',
+          of: ({ unconfirmed }) => unconfirmed.filter(({ by }) => by.length > 0).map(({ txn }) => txn),
+          stable: keepsCommit,
+        },
+      ],
+      votes: (state) => {
+        const needed = fewest(state.participants.length, (votes) => hasEnoughVotes(state, { votes }));
+        return state.current === null ? undefined : { granted: state.yes, needed };
       },
     }),
     participant: kind({
       machine: participant,
-      cardFields: [{ txn: ({ prepared }) => prepared?.txn }],
       storedValue: ({ values }, key) => own(values, key),
       durable: participantStorage,
       ...initialDatabase,
-      describe: ({ prepared, values, rules }) => ({
-        ...(prepared === null ? {} : { badge: `${prepared.key}=${prepared.value}?` }),
-        facts: [
-          {
-            name: 'in doubt about',
-            value: prepared === null ? '–' : `transaction ${prepared.txn}`,
-            stable: keepsVote({ rules }),
-          },
-          ...Object.entries(values).map(([name, value]) => ({ name, value, stable: true })),
-        ],
-      }),
+      badge: ({ prepared }) => prepared && `${prepared.key}=${prepared.value}?`,
+      facts: [
+        {
+          field: 'txn',
+          label: 'in doubt about',
+          of: ({ prepared }) => prepared?.txn,
+          unit: (txn) => `transaction ${txn}`,
+          stable: keepsVote,
+        },
+        ({ values }) => Object.entries(values).map(([name, value]) => ({ name, value, stable: true })),
+      ],
     }),
     client,
   },

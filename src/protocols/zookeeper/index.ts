@@ -1,7 +1,6 @@
 /** ZooKeeper: sessions, ephemeral nodes and watches, and the lock that clients build from them. */
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { client } from './algorithm/client.ts';
@@ -31,28 +30,19 @@ export const zookeeper = defineProtocol({
   kinds: {
     server: kind({
       machine: server,
-      cardFields: [
-        {
-          zxid: ({ tree }) => tree.zxid,
-          lockQueue: ({ tree }) => tree.queue.map(({ name }) => name),
-          holder: ({ tree }) => tree.queue[0]?.client,
-          sessions: ({ tree }) => processSet(tree.sessions.map((one) => one.client)),
-          watches: ({ connections }) => connections.flatMap(({ watched }) => watched ?? []).sort(),
-        },
-      ],
       timers: ['sessionTimeout', 'electionTimeout', 'heartbeat'],
       extensionTimers: ['checkQuorum'],
       durable: ({ member }) => storageOf(member),
       role: ({ member }) => String(member.raft.value),
       epoch: { name: 'term', of: ({ member }) => raftOf(member).term },
-      describe: ({ tree, connections }) => ({
-        facts: [
-          { name: 'zxid', value: String(tree.zxid) },
-          { name: 'lock queue', value: tree.queue.map(({ name }) => name).join(' ') || '–' },
-          { name: 'sessions', value: tree.sessions.map((one) => one.client).join(' ') || '–' },
-          { name: 'watches', value: connections.flatMap(({ watched }) => watched ?? []).join(' ') || '–' },
-        ],
-      }),
+      facts: [
+        { field: 'zxid', label: 'zxid', of: ({ tree }) => tree.zxid },
+        { field: 'lockQueue', label: 'lock queue', of: ({ tree }) => tree.queue.map(({ name }) => name) },
+        { field: 'holder', of: ({ tree }) => tree.queue[0]?.client },
+        { field: 'sessions', label: 'sessions', set: ({ tree }) => tree.sessions.map((one) => one.client) },
+        { field: 'watches', of: ({ connections }) => connections.flatMap(({ watched }) => watched ?? []).sort() },
+        { label: 'watches', of: ({ connections }) => connections.flatMap(({ watched }) => watched ?? []) },
+      ],
     }),
     client: kind({
       machine: client,

@@ -1,15 +1,13 @@
 /** A kind of process: its machine, its durable state, and its description. */
 
-import type { DataTree } from '../../base/data-tree.ts';
 import type { Result } from '../../base/result.ts';
-import { count } from '../../base/words.ts';
 import type { Json, ProcessId } from '../../model/scenario.ts';
-import type { CardAccess, Fact, ProcessDescription } from '../protocol/presentation.ts';
+import type { CardAccess, ProcessDescription } from '../protocol/presentation.ts';
 import type { ProtocolSyntax } from '../protocol/syntax.ts';
 import type { Machine, Reducer, Snapshot } from '../statechart/machine.ts';
 import type { World } from '../world.ts';
-import { type CardFields, readersOf } from './card-fields.ts';
 import type { ChartOf } from './chart.ts';
+import { type Facts, readersOf, rowsOf } from './facts.ts';
 import type { InitialFields } from './initial.ts';
 
 /** The state type of a machine. */
@@ -31,8 +29,15 @@ export interface KindSpec<Of extends Machine, State = StateOf<Of>> {
   readonly initialOf?: (state: State) => Readonly<Record<string, Json>>;
   /** What else goals and claims in user code see: a list of fields, or a function of the state. They also see `epoch`. */
   readonly fields?: readonly (keyof State & string)[] | ((state: State) => Readonly<Record<string, Json>>);
-  /** What else the card shows. Only goals see these, and a new one never changes the meaning of a goal. */
-  readonly cardFields?: CardFields<State>;
+  /**
+   * What the inspector shows of it, and what else goals can name. Claims in user code do not see these, and a new one
+   * never changes the meaning of a goal. If none of them has a row, each simple field of the state gets one.
+   */
+  readonly facts?: Facts<State>;
+  /** A few words beside its name. Defaults to the epoch, as in `term 2`. */
+  readonly badge?: (state: State, role: string) => string | null | undefined;
+  /** The votes that it is collecting. */
+  readonly votes?: (state: State, role: string) => ProcessDescription['votes'];
   /** The card has words that the process makes up, such as names of blocks, so a goal gets no warning for an unknown one. */
   readonly makesWords?: true;
   /** Gives goals a field for each key of the scenario, where `initialOf` does not. */
@@ -60,8 +65,6 @@ export interface KindSpec<Of extends Machine, State = StateOf<Of>> {
   readonly extensionTimers?: readonly string[];
   /** For a client that follows a request's `via`. */
   readonly entryPoints?: ProtocolSyntax['entryPoints'];
-  /** Overrides parts of the description that is otherwise derived from the state. */
-  readonly describe?: (state: State, role: string) => Partial<Omit<ProcessDescription, 'role' | 'epoch'>>;
 }
 
 /** The parts of a kind that scenarios set and goals read. */
@@ -106,16 +109,14 @@ export function selected<Part>(
 }
 
 export function cardOf(kind: Kind): CardAccess {
-  const { cardFields = [], storedValue, makesWords, epoch, fields } = kind;
-  const ofSnapshots = (some: CardFields<Snapshot['context']>): CardAccess['fields'] =>
-    readersOf(some).map(([name, read]) => [name, ({ context }) => read(context) ?? null]);
-  const ofEpoch = typeof epoch?.name === 'string' ? { [epoch.name]: epoch.of } : {};
+  const { facts = [], storedValue, makesWords, epoch, fields } = kind;
+  const ofEpoch = typeof epoch?.name === 'string' ? [{ field: epoch.name, of: epoch.of }] : [];
   return {
     direct: [
       ['role', (snapshot) => roleOf(kind, snapshot)],
-      ...ofSnapshots([ofEpoch, ...(Array.isArray(fields) ? fields : [])]),
+      ...readersOf([...ofEpoch, ...(Array.isArray(fields) ? fields : [])]),
     ],
-    fields: ofSnapshots(cardFields),
+    fields: readersOf(facts),
     makesWords: makesWords === true,
     storedValue: storedValue && (({ context }, key) => storedValue(context, key) ?? null),
   };
@@ -134,51 +135,21 @@ export function describe(kind: Kind, snapshot: Snapshot): ProcessDescription {
   const role = roleOf(kind, snapshot);
   const { context } = snapshot;
   const number = kind.epoch?.of(context) ?? undefined;
-  const facts = () => factsOf(context, Array.isArray(kind.durable) ? kind.durable : []);
-  const described = kind.describe?.(context, role) ?? {};
+  const badge = kind.badge?.(context, role);
+  const votes = kind.votes?.(context, role);
   return {
     role,
     ...(number === undefined
       ? {}
       : { epoch: roundOf(number), badge: `${kind.epoch?.title ?? epochNameOf(kind, context)} ${roundOf(number)}` }),
-    ...described,
-    facts: described.facts ?? facts(),
+    ...(badge != null && { badge }),
+    ...(votes && { votes }),
+    facts: rowsOf(kind.facts ?? [], context, role, Array.isArray(kind.durable) ? kind.durable : []),
   };
 }
 
 function roundOf(number: EpochNumber): number {
   return typeof number === 'number' ? number : number.round;
-}
-
-/** One fact for each state field with a short text form, except those that the picture shows anyway. */
-function factsOf(state: Readonly<Record<string, unknown>>, durable: readonly string[]): readonly Fact[] {
-  return Object.entries(state ?? {}).flatMap(([name, value]) => {
-    const text = shortText(value);
-    if (text === undefined || name === 'id' || name === 'processes') return [];
-    return [
-      { name, value: text, stable: durable.includes(name), ...(isScalarList(value) && { inside: treeOf(value) }) },
-    ];
-  });
-}
-
-function treeOf(list: readonly unknown[]): DataTree {
-  return { kind: 'list', items: list.map((item) => ({ kind: 'value', text: JSON.stringify(item) })) };
-}
-
-function shortText(value: unknown): string | undefined {
-  if (value === null) return '–';
-  if (isScalar(value)) return String(value);
-  if (isScalarList(value)) return value.join(' ') || '–';
-  // A list has a row while it is empty, so it must keep that row whatever it comes to hold.
-  return Array.isArray(value) ? count(value.length, 'item') : undefined;
-}
-
-function isScalarList(value: unknown): value is readonly unknown[] {
-  return Array.isArray(value) && value.every(isScalar);
-}
-
-function isScalar(value: unknown): boolean {
-  return typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean';
 }
 
 /** The top-level state, e.g. `holding` for `{ holding: 'reading' }`. Substates do not change the role. */

@@ -100,14 +100,12 @@ export function retryingClient<Memory, Messages extends MessageSpecs>(
     machine,
     entryPoints: among === 'all' ? (_, { processes }) => processes : among,
     durable: ({ request, memory }: ClientState<Memory>) => ({ ...spec.durable?.(memory), request }),
-    describe: ({ current, request, tries, queue }: ClientState<Memory>) => ({
-      facts: [
-        { name: strings.operation, value: current === null ? strings.none : operationText(current) },
-        { name: strings.requests, value: String(request), stable: true },
-        { name: strings.tries, value: String(current === null ? 0 : tries) },
-        { name: strings.waiting, value: String(queue.length) },
-      ],
-    }),
+    facts: [
+      { label: strings.operation, of: ({ current }) => current && operationText(current), none: strings.none },
+      { label: strings.requests, of: ({ request }) => request, stable: true },
+      { label: strings.tries, of: ({ current, tries }) => (current === null ? 0 : tries) },
+      { label: strings.waiting, of: ({ queue }) => queue.length },
+    ],
   });
 }
 

@@ -1,50 +1,48 @@
 /** Servers and the control plane as facts. */
 
 import { inMs } from '../../../core/base/words.ts';
-import type { Fact } from '../../../core/sim/define.ts';
+import type { Facts } from '../../../core/sim/define/facts.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { chainOf } from '../algorithm/configuration.ts';
 import type { ControlState } from '../algorithm/control-plane.ts';
 import { cleanOf } from '../algorithm/objects.ts';
 import { inProcess, isSynced, lastSeq, type ServerState } from '../algorithm/state.ts';
 
-export function describeServer(state: ServerState, role: string) {
-  const { configuration, acked, objects, leaseUntil } = state;
-  const dirty = inProcess(state).map(({ key, version }) => `${key} v${version}`);
-  const clean = objects.versions.entries().map(([key]) => `${key}=${cleanOf(objects, key, acked)?.value ?? 'none'}`);
-  return {
-    facts: [
-      fact('chain', chainOf(configuration).join(' → ') || 'not known'),
-      fact('updates', String(lastSeq(state))),
-      fact('acknowledged', String(acked)),
-      fact('in process', dirty.join(' ') || 'none'),
-      fact('up to date', role !== 'outside' && isSynced(state) ? 'yes' : 'not yet'),
-      fact('objects', clean.join(' ') || 'none'),
-      fact('lease until', inMs(leaseUntil, 0), false),
-    ],
-  };
-}
+export const serverFacts: Facts<ServerState> = [
+  { field: 'chain', of: ({ configuration }) => chainOf(configuration) },
+  { label: 'chain', of: ({ configuration }) => chainOf(configuration).join(' → ') || 'not known', stable: true },
+  { field: 'updates', label: 'updates', of: lastSeq, stable: true },
+  { field: 'acknowledged', label: 'acknowledged', of: 'acked' },
+  (state, role) => {
+    const { acked, objects } = state;
+    const dirty = inProcess(state).map(({ key, version }) => `${key} v${version}`);
+    const clean = objects.versions.entries().map(([key]) => `${key}=${cleanOf(objects, key, acked)?.value ?? 'none'}`);
+    return [
+      { name: 'in process', value: dirty.join(' ') || 'none', stable: true },
+      { name: 'up to date', value: role !== 'outside' && isSynced(state) ? 'yes' : 'not yet', stable: true },
+      { name: 'objects', value: clean.join(' ') || 'none', stable: true },
+    ];
+  },
+  { label: 'lease until', of: ({ leaseUntil }) => inMs(leaseUntil, 0) },
+];
 
-export function describeControl({ configuration, reports, member }: ControlState) {
-  const heard = Object.entries(reports).flatMap(([id, { heartbeat }]) => (heartbeat === null ? [] : [id]));
-  const facts = [
-    fact('epoch', String(configuration.epoch)),
-    fact('chain', chainOf(configuration).join(' → ') || 'none yet'),
-    fact('heard of', heard.join(' ') || 'nobody', false),
-  ];
-  if (member === null) return { facts };
-  const { term, votedFor, log, commitIndex, leader } = raftOf(member);
-  return {
-    facts: [
-      fact('current term', String(term)),
-      fact('voted for', votedFor ?? '–'),
-      fact('log', `${log.entries.length} entries, ${commitIndex} committed`),
-      fact('leader', leader ?? 'not known', false),
-      ...facts,
-    ],
-  };
-}
-
-function fact(name: string, value: string, stable = true): Fact {
-  return { name, value, stable };
-}
+export const controlFacts: Facts<ControlState> = [
+  ({ member }) => {
+    if (member === null) return [];
+    const { term, votedFor, log, commitIndex, leader } = raftOf(member);
+    return [
+      { name: 'current term', value: String(term), stable: true },
+      { name: 'voted for', value: votedFor ?? '–', stable: true },
+      { name: 'log', value: `${log.entries.length} entries, ${commitIndex} committed`, stable: true },
+      { name: 'leader', value: leader ?? 'not known' },
+    ];
+  },
+  { label: 'epoch', of: ({ configuration }) => configuration.epoch, stable: true },
+  { field: 'chain', of: ({ configuration }) => chainOf(configuration) },
+  { label: 'chain', of: ({ configuration }) => chainOf(configuration).join(' → ') || 'none yet', stable: true },
+  {
+    label: 'heard of',
+    of: ({ reports }) => Object.keys(reports).filter((id) => reports[id]?.heartbeat !== null),
+    none: 'nobody',
+  },
+];

@@ -69,16 +69,17 @@ export function readZone(values: Readonly<Record<string, Json>>): Result<ZoneFil
 
 export const nameServerKind = kind({
   machine: nameServer,
-  cardFields: [{ records: ({ records }) => records.size }],
   storedValue: ({ records }, key) => records.get(key)?.value,
   durable: ['records', 'updates'],
   initial: readZone,
   initialHelp: { NAME: 'the record of any name, as text: www="10.0.0.1"' },
   role: () => 'serving',
   roles: ['serving'],
-  describe: ({ records }) => ({
-    facts: records.entries().map(([name, { value, version }]) => {
-      return { name, value: `${value ?? 'deleted'}, version ${version}`, stable: true };
-    }),
-  }),
+  facts: [
+    { field: 'records', of: ({ records }) => records.size },
+    ({ records }) =>
+      records.entries().map(([name, { value, version }]) => {
+        return { name, value: `${value ?? 'deleted'}, version ${version}`, stable: true };
+      }),
+  ],
 });

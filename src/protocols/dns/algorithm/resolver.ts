@@ -147,13 +147,6 @@ export const resolver = reducer<Resolver, ResolverEvent>({
 
 export const resolverKind = kind({
   machine: resolver,
-  cardFields: [
-    {
-      cached: ({ cache }) => cache.answers.size,
-      referrals: ({ cache }) => cache.referrals.size,
-      lookups: ({ searches }) => Object.keys(searches).length,
-    },
-  ],
   storedValue: ({ cache }, key) => cache.answers.get(key)?.value,
   timers: ['retry'],
   // Older links may give a resolver records. It stores nothing, so they are ignored.
@@ -163,15 +156,16 @@ export const resolverKind = kind({
   },
   initialHelp: {},
   role: ({ searches }) => (Object.keys(searches).length === 0 ? 'resting' : 'walking'),
-  describe: ({ cache, searches }) => {
-    const lookups = Object.entries(searches).map(([name, { server }]) => `${name} at ${server}`);
-    return {
-      badge: `${cache.answers.size} cached`,
-      facts: [
-        { name: 'looks up', value: lookups.join(', ') || '–' },
-        ...cache.answers.entries().map(([name, { value }]) => ({ name, value: value ?? 'does not exist' })),
-        ...cache.referrals.entries().map(([zone, { server }]) => ({ name: `zone ${zone}`, value: server })),
-      ],
-    };
-  },
+  badge: ({ cache }) => `${cache.answers.size} cached`,
+  facts: [
+    { field: 'cached', of: ({ cache }) => cache.answers.size },
+    { field: 'referrals', of: ({ cache }) => cache.referrals.size },
+    { field: 'lookups', of: ({ searches }) => Object.keys(searches).length },
+    ({ searches }) => {
+      const lookups = Object.entries(searches).map(([name, { server }]) => `${name} at ${server}`);
+      return [{ name: 'looks up', value: lookups.join(', ') || '–' }];
+    },
+    ({ cache }) => cache.answers.entries().map(([name, { value }]) => ({ name, value: value ?? 'does not exist' })),
+    ({ cache }) => cache.referrals.entries().map(([zone, { server }]) => ({ name: `zone ${zone}`, value: server })),
+  ],
 });

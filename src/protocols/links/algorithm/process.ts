@@ -49,18 +49,14 @@ export const linkProcess = reducer<LinkProcess, ItemEvent | { readonly type: 'in
 
 export const linkKind = kind({
   machine: linkProcess,
-  cardFields: ['accepted', { lastItem: ({ last }) => last }],
   timers: ['interval'],
   durable: ['sent'],
   initial: { sent: wholeNumber(0, FORGED_FROM - 1) },
   role: ({ receives }) => (receives ? 'receiving' : 'sending'),
-  describe: ({ receives, sent, accepted, last }) => ({
-    badge: String(receives ? last : sent),
-    facts: receives
-      ? [
-          { name: strings.accepted, value: String(accepted) },
-          { name: strings.lastItem, value: String(last) },
-        ]
-      : [{ name: strings.sentCount, value: String(sent), stable: true }],
-  }),
+  badge: ({ receives, sent, last }) => String(receives ? last : sent),
+  facts: [
+    { field: 'accepted', label: strings.accepted, when: ({ receives }) => receives },
+    { field: 'lastItem', label: strings.lastItem, of: 'last', when: ({ receives }) => receives },
+    { label: strings.sentCount, of: 'sent', when: ({ receives }) => !receives },
+  ],
 });

@@ -111,22 +111,16 @@ export const counterProcess = reducer<Counter, CounterEvent | { readonly type: '
 
 export const counterKind = kind({
   machine: counterProcess,
-  cardFields: ['asked', 'told', { inMemory: ({ memory }) => memory.count, onDisk: ({ disk }) => disk.count }],
   timers: ['interval', 'flush'],
   durable: ({ disk, asked }): Stable => ({ ...disk, asked }),
   initial: { count: wholeNumber() },
   role: ({ serves }) => (serves ? 'serving' : 'asking'),
   initialOf: ({ memory }) => ({ count: memory.count }),
-  describe: ({ serves, memory, disk, asked, told }) => ({
-    badge: serves ? strings.countBadge(memory.count) : strings.toldBadge(told),
-    facts: serves
-      ? [
-          { name: strings.inMemory, value: String(memory.count) },
-          { name: strings.onDisk, value: String(disk.count), stable: true },
-        ]
-      : [
-          { name: strings.asksFor, value: String(asked), stable: true },
-          { name: strings.wasTold, value: String(told) },
-        ],
-  }),
+  badge: ({ serves, memory, told }) => (serves ? strings.countBadge(memory.count) : strings.toldBadge(told)),
+  facts: [
+    { field: 'asked', label: strings.asksFor, stable: true, when: ({ serves }) => !serves },
+    { field: 'told', label: strings.wasTold, when: ({ serves }) => !serves },
+    { field: 'inMemory', label: strings.inMemory, of: ({ memory }) => memory.count, when: ({ serves }) => serves },
+    { field: 'onDisk', label: strings.onDisk, of: ({ disk }) => disk.count, stable: true, when: (one) => one.serves },
+  ],
 });

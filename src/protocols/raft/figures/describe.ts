@@ -1,5 +1,6 @@
 /** A server as the figures and the inspector show it. */
 
+import type { Facts } from '../../../core/sim/define/facts.ts';
 import type { Fact, ProcessDescription } from '../../../core/sim/protocol/presentation.ts';
 import { hasEnoughVotes } from '../algorithm/election.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
@@ -22,27 +23,42 @@ export function roleOf(context: RaftContext, state: string): string {
   return context.leader === null || isRemoved ? 'non-member' : 'learner';
 }
 
-export function describeServer(context: RaftContext, role: string): Pick<ProcessDescription, 'facts' | 'votes'> {
-  const { term, votedFor, log, commitIndex, lastApplied, leader, state, self } = context;
+export const facts: Facts<RaftContext> = [
+  { label: strings.currentTerm, of: 'term', stable: keepsTerm },
+  { label: strings.votedFor, of: 'votedFor', stable: keepsVote },
+  { field: 'votes', set: 'votes' },
+  { field: 'lastLogIndex', of: ({ log }) => lastIndex(log) },
+  { field: 'lastLogTerm', of: ({ log }) => termAt(log, lastIndex(log)) },
+  { label: strings.log, of: logText, stable: keepsLog },
+  {
+    field: 'snapshotIndex',
+    label: strings.snapshot,
+    of: ({ log }) => compactedIndex(log),
+    unit: (index) => `1–${index}`,
+    when: ({ log }) => compactedIndex(log) > 0,
+    stable: keepsLog,
+  },
+  { field: 'voters', set: (state) => configurationOf(state).voters },
+  {
+    label: strings.voters,
+    of: (state) => describeConfiguration(configurationOf(state)),
+    when: ({ log, self }) => log.configured !== null || self.options.spares > 0,
+    stable: keepsLog,
+  },
+  { label: strings.commitIndex, of: 'commitIndex' },
+  { label: strings.lastApplied, of: 'lastApplied' },
+  { field: 'leader', label: strings.leader, none: strings.notKnown },
+  {
+    label: strings.stateMachine,
+    of: ({ state }) => state.values.entries().map(([key, value]) => `${key}=${value}`),
+    none: strings.empty,
+  },
+  (state, role) => (role === 'leader' ? followerFacts(state) : []),
+];
+
+function logText({ log }: RaftContext): string {
   const last = lastIndex(log);
-  const values = state.values.entries().map(([key, value]) => `${key}=${value}`);
-  const hasChanges = log.configured !== null || self.options.spares > 0;
-  const inLog = (name: string, value: string) => ({ name, value, stable: keepsLog(context) });
-  return {
-    facts: [
-      { name: strings.currentTerm, value: String(term), stable: keepsTerm(context) },
-      { name: strings.votedFor, value: votedFor ?? '–', stable: keepsVote(context) },
-      inLog(strings.log, last === 0 ? strings.empty : strings.logLength(last, termAt(log, last))),
-      ...(compactedIndex(log) > 0 ? [inLog(strings.snapshot, `1–${compactedIndex(log)}`)] : []),
-      ...(hasChanges ? [inLog(strings.voters, describeConfiguration(configurationOf(context)))] : []),
-      { name: strings.commitIndex, value: String(commitIndex) },
-      { name: strings.lastApplied, value: String(lastApplied) },
-      { name: strings.leader, value: leader ?? strings.notKnown },
-      { name: strings.stateMachine, value: values.join(' ') || strings.empty },
-      ...(role === 'leader' ? followerFacts(context) : []),
-    ],
-    ...(['pre-candidate', 'candidate', 'leader'].includes(role) ? { votes: votesOf(context, role === 'leader') } : {}),
-  };
+  return last === 0 ? strings.empty : strings.logLength(last, termAt(log, last));
 }
 
 /** Figure 2's names. A leader that sends an entry leaves `nextIndex` until the follower has answered, as there. */

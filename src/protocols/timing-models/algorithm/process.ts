@@ -117,18 +117,14 @@ export const timingProcess = chart<Exchange, TimingEvent>(create)({
 
 export const timingKind = kind({
   machine: timingProcess,
-  cardFields: ['request', 'suspects'],
   extensionTimers: ['job', 'gcPause'],
   durable: ['request'],
-  describe: (state) => {
-    const { asks, answerer, request, suspects } = state;
-    const facts = [
-      { name: 'timeout', value: msText(timeoutOf(state)) },
-      { name: 'last request', value: String(request), stable: true },
-      { name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no' },
-    ];
-    return asks
-      ? { badge: suspects ? `${answerer} down?` : `request ${request}`, facts }
-      : { badge: 'answers', facts: [] };
-  },
+  badge: ({ asks, answerer, request, suspects }) =>
+    asks ? (suspects ? `${answerer} down?` : `request ${request}`) : 'answers',
+  facts: [
+    { label: 'timeout', micros: timeoutOf, unit: msText, when: ({ asks }) => asks },
+    { field: 'request', label: 'last request', when: ({ asks }) => asks },
+    { field: 'suspects' },
+    ({ asks, answerer, suspects }) => (asks ? [{ name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no' }] : []),
+  ],
 });

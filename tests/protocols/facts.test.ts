@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { processSet } from '../../src/core/sim/define/card-fields.ts';
+import { processSet } from '../../src/core/sim/define/facts.ts';
 import { verify } from '../../src/node/api/index.ts';
 import { runText } from '../support/gallery-run.ts';
 
