@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { idsIn, protocolIds, rest } from '../../src/protocols/registry.ts';
-import { bySection, sectionOf } from '../../src/protocols/sections.ts';
+import { sectionOf } from '../../src/protocols/sections.ts';
 
 describe('names that protocols had before', () => {
   it('open the protocols of today, in links and in paths of the gallery', () => {
@@ -22,20 +22,5 @@ describe('sections', () => {
     expect(sectionOf('raft', 'Elections')).toBe('Leader election and leases');
     expect(sectionOf('raft', 'Replication')).toBe('Replication and consensus');
     expect(sectionOf('raft', 'Consistency')).toBe('Consistency');
-  });
-
-  it('keep every run once, in the order of sections and protocols', () => {
-    const runs = ['skeleton a', 'lease a', 'raft Elections', 'raft Replication', 'lease b', 'links a'];
-    const grouped = bySection(runs, {
-      protocolOf: (run) => ({ id: run.split(' ')[0] ?? '', title: '' }),
-      partOf: (run) => run.split(' ')[1] ?? '',
-    });
-    const flat = grouped.map(({ title, groups }) => [title, ...groups.flatMap((group) => group.runs)]);
-    expect(flat).toEqual([
-      ['System models', 'links a'],
-      ['Leader election and leases', 'raft Elections', 'lease a', 'lease b'],
-      ['Replication and consensus', 'raft Replication'],
-      ['More', 'skeleton a'],
-    ]);
   });
 });

@@ -23,11 +23,11 @@ export { andThen } from './define/and-then.ts';
 export { chart, chartExtension } from './define/chart.ts';
 export { defineProtocol, type ProtocolSpec } from './define/define-protocol.ts';
 export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock, weigh } from './define/effects.ts';
-export { broken, undecided, upheld } from './define/finding.ts';
-export { defineFlaw, defineFlaws } from './define/flaws.ts';
+export { broken, notPromised, undecided, upheld } from './define/finding.ts';
+export { defineFlaws } from './define/flaws.ts';
 export type { Incident } from './define/incident.ts';
 export { readFields, readTexts, wholeNumber } from './define/initial.ts';
-export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';
+export { type Cast, kind, livingStates, stateIn, stateOf, statesIn } from './define/kind.ts';
 export { countMeasure, harmMeasure, timeMeasure } from './define/measures.ts';
 export { type EventsOf, message } from './define/messages.ts';
 export { type AtArrival, type AtEvent, type AtStep, narration } from './define/narration.ts';
@@ -70,11 +70,10 @@ export {
 export type { Claim, Finding, LiveWorld, Monitor, Situation } from './protocol/claims.ts';
 export { HELD } from './protocol/claims.ts';
 export type { ControlAction, Controls, Press, Setting } from './protocol/controls.ts';
-export type { EndedRun, Fact, LanePeriod, Role, RunSoFar, Tone } from './protocol/presentation.ts';
+export type { EndedRun, Fact, LanePeriod, RunSoFar, Tone } from './protocol/presentation.ts';
 export type { HonestMessage, Prompt } from './protocol/runtime.ts';
 export type { Flaw } from './protocol/syntax.ts';
 export type {
-  Decision,
   FocusSpec,
   MessageQuery,
   Occasion,

@@ -17,6 +17,11 @@ export function undecided(message: string | Bilingual): Finding {
   return finding(null, [], message);
 }
 
+/** The claim's premise does not hold. */
+export function notPromised(reason: string): Finding {
+  return undecided(`Nothing is promised: ${reason}.`);
+}
+
 function finding(holds: Finding['holds'], events: readonly EventId[], message: string | Bilingual): Finding {
   return typeof message === 'string' ? { holds, events, message } : { holds, events, ...message };
 }

@@ -4,10 +4,6 @@ import type { Flaw } from '../protocol/syntax.ts';
 /** `exposedBy` defaults to the gallery run named after the flaw's id. */
 export type FlawSpec = Omit<Flaw, 'exposedBy'> & Partial<Pick<Flaw, 'exposedBy'>>;
 
-export function defineFlaw(spec: FlawSpec): Flaw {
-  return { exposedBy: spec.id, ...spec };
-}
-
 export function defineFlaws(specs: readonly FlawSpec[]): readonly Flaw[] {
-  return specs.map(defineFlaw);
+  return specs.map((spec) => ({ exposedBy: spec.id, ...spec }));
 }

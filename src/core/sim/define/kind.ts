@@ -99,6 +99,13 @@ export function statesIn<Of extends Machine>(machine: Of, { processes }: World):
   return processes.flatMap<StateOf<Of>>(({ snapshot }) => stateOf(machine, snapshot) ?? []);
 }
 
+/** The same without those that are crashed. */
+export function livingStates<Of extends Machine>(machine: Of, { processes }: World): StateOf<Of>[] {
+  return processes.flatMap<StateOf<Of>>(({ status, snapshot }) =>
+    status === 'crashed' ? [] : (stateOf(machine, snapshot) ?? []),
+  );
+}
+
 /** Applies a list of fields, or a function, to a state. */
 export function selected<Part>(
   part: readonly string[] | ((state: unknown) => Part) | undefined,

@@ -285,7 +285,7 @@ export interface GalleryTry extends Partial<GuessQuestion> {
   readonly keyAt?: TrueTime;
 }
 
-/** How goals read what a process's card shows. */
+/** How goals read a process's facts. */
 export interface CardAccess {
   /** Those of the other fields that can be read without computing all: the role, the epoch and plain state. */
   readonly direct: CardAccess['fields'];

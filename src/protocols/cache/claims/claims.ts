@@ -93,16 +93,11 @@ export const cacheConverges: Claim<Writes> = {
   },
 };
 
-export const staleHit: Situation<null, Step<typeof steps, 'hit'>> = {
+export const staleHit = situationAt(steps, 'hit', {
   id: 'stale-hit',
   title: 'A reader gets an old value from the cache',
-  on: ['hit'],
-  start: null,
-  observe: (_, world, { id, detail }) => [
-    null,
-    detail.value === rowOf(databaseIn(world), detail.key) ? undefined : [id],
-  ],
-};
+  when: ({ key, value }, _, world) => value !== rowOf(databaseIn(world), key),
+});
 
 /** Memory: by key, the client of the latest commit. */
 export const staleAfterWrite: Situation<PersistentMap<ProcessId>, Step<typeof steps, 'commit' | 'hit'>> = {

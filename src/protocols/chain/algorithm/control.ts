@@ -122,7 +122,7 @@ function heardMembers(judgement: Judgement, now: number): readonly Member[] {
   return judgement.configuration.members.filter(({ id }) => !isSilent(judgement, id, now));
 }
 
-export function isSilent(judgement: Judgement, server: ProcessId, now: number): boolean {
+function isSilent(judgement: Judgement, server: ProcessId, now: number): boolean {
   const silence = now - (judgement.reports[server]?.heardAt ?? now);
   return server === judgement.givenUp || isTimedOut(judgement, { silence });
 }

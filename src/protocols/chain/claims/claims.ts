@@ -31,7 +31,7 @@ const SOURCE = 'van Renesse, Schneider: Chain Replication, 2004';
 /** By epoch: the chain that was heard of first, and where. */
 type Chains = PersistentMap<{ readonly chain: string; readonly event: EventId; readonly process: ProcessId }>;
 
-export const oneChain: Monitor<Chains, Step<typeof steps, 'configure'>> = {
+const oneChain: Monitor<Chains, Step<typeof steps, 'configure'>> = {
   id: 'one-chain-an-epoch',
   claim: 'All servers in an epoch agree on the chain.',
   type: 'safety',
@@ -59,7 +59,7 @@ function withRestart(latest: Latest, { id, process, wiped }: Restart): Latest {
   return wiped ? latest.set(wipeKey(process), id) : latest;
 }
 
-export const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 'sync'> | Restart> = {
+const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 'sync'> | Restart> = {
   id: 'update-propagation',
   claim: 'In one epoch each server has only updates that its predecessor has, in the same order.',
   type: 'safety',
@@ -105,7 +105,7 @@ function isSame(one: Update, other: Update | undefined): boolean {
   return other !== undefined && one.seq === other.seq && one.client === other.client && one.request === other.request;
 }
 
-export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'update' | 'sync'> | Restart> = {
+const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'update' | 'sync'> | Restart> = {
   id: 'in-process',
   claim: 'If a server counts an update as acknowledged, every server after it has the update.',
   type: 'safety',
@@ -160,7 +160,7 @@ interface Promises {
  * Looked at when an answer arrives, against the head of the latest epoch that a server knows, and whenever a server
  * becomes head, against everything acknowledged so far: the head's history is the longest there is.
  */
-export const acknowledgedSurvives: Monitor<Promises> = {
+const acknowledgedSurvives: Monitor<Promises> = {
   id: 'acknowledged-survives',
   claim: 'Every later head has all acknowledged writes.',
   type: 'safety',

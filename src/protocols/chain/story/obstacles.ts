@@ -101,7 +101,7 @@ export function tellUnacked(state: ServerState, world: World): Words {
 }
 
 /** Between this server and the tail. */
-export function tellGapAfter({ configuration, self }: ServerState, world: World): Words {
+function tellGapAfter({ configuration, self }: ServerState, world: World): Words {
   const chain = chainOf(configuration);
   return tellGap(world, chain.slice(chain.indexOf(self.id)));
 }

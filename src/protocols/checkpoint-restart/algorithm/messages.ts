@@ -41,4 +41,4 @@ export const steps = {
 };
 
 export type Of<Type extends keyof typeof messages> = Extract<EventsOf<typeof messages>, { type: Type }>;
-export const { send, step, stepAt, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);

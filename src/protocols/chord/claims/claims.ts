@@ -8,10 +8,10 @@ import {
   type Claim,
   connectedBothWays,
   type EventId,
-  type Finding,
   highestOf,
   type LiveWorld,
   lowestOf,
+  notPromised,
   type ProcessId,
   type Situation,
   type Step,
@@ -69,10 +69,6 @@ function notePremises(before: Premises, world: LiveWorld, event: TraceEvent): Pr
   if (stranded !== undefined && crashed.length >= length)
     return { crashed: [], failed: `all successors of ${stranded} failed before it could replace them` };
   return { crashed, failed: null };
-}
-
-function notPromised(reason: string): Finding {
-  return undecided(`Nothing is promised: ${reason}.`);
 }
 
 export const oneRing: Claim<Premises> = {

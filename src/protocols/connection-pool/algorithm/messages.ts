@@ -42,4 +42,4 @@ export const steps = {
 };
 
 export type PoolEvent = EventsOf<typeof messages>;
-export const { send, step, messageAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn } = vocabularyOf(messages, steps);

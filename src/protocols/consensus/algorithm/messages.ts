@@ -47,10 +47,7 @@ export const steps = {
 
 export type ConsensusEvent = EventsOf<typeof messages>;
 export type Of<Type extends ConsensusEvent['type']> = Extract<ConsensusEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, lastReceived, lastStep, messageOf, payloadAt } = vocabularyOf(
-  messages,
-  steps,
-);
+export const { send, step, stepOf, stepsIn, lastReceived, lastStep, messageOf } = vocabularyOf(messages, steps);
 
 /** The ballot that a proposer starts with this event; undefined: it starts none. */
 export function ballotStartedBy(event: TraceEvent): Ballot | undefined {

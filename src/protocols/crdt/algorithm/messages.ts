@@ -74,4 +74,4 @@ function stateCaption({ counter, registers, set, text }: Data): string {
 
 export type CrdtEvent = EventsOf<typeof messages>;
 export type Of<Type extends CrdtEvent['type']> = Extract<CrdtEvent, { type: Type }>;
-export const { send, step, lastStep, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, payloadAt } = vocabularyOf(messages, steps);

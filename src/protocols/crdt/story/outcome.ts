@@ -2,13 +2,14 @@
 
 import { say } from '#say';
 import { count } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { changeText, contentOf } from '../algorithm/words.ts';
 import { haveSameState } from '../claims/claims.ts';
-import { lostWrites, replicationOf, survivingStates } from './work.ts';
+import { lostWrites, replicationOf } from './work.ts';
 
 const HARMS = [
   ['counted-once', say`An update was counted twice`],
@@ -21,7 +22,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const damage = wipeHarm(world, replicationOf(run));
   if (damage !== undefined) return damage;
   const updates = stepsIn('update', trace).map(({ detail }) => detail.update);
-  const [first, ...others] = survivingStates(world);
+  const [first, ...others] = livingStates(replica, world);
   if (first === undefined) return { text: 'Every replica is down.', result: 'open' };
   if (updates.length === 0) return { text: 'No update has been made.', result: 'open' };
   const agree = others.every((other) => haveSameState(first, other));

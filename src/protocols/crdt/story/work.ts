@@ -1,18 +1,18 @@
 /** The work of the replicas: to answer clients, and to spread each update. */
 import {
   harmMeasure,
+  livingStates,
   operationJobs,
   operationWork,
   type ProcessId,
   type RunResult,
   type RunSoFar,
-  stateIn,
   statesIn,
   type Wait,
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { finalValue, type Replication, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
+import { finalValue, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import type { Update } from '../algorithm/data.ts';
 import { payloadAt, requestText, stepsIn, updateText } from '../algorithm/messages.ts';
@@ -32,16 +32,12 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 export function measures(world: World, { trace }: RunSoFar): readonly RunResult[] {
   const updates = stepsIn('update', trace).map(({ detail }) => detail.update);
   const lost = new Set(statesIn(replica, world).flatMap((state) => lostWrites(updates, state)));
-  const values = survivingStates(world).map(({ data }) => contentOf(data));
+  const values = livingStates(replica, world).map(({ data }) => contentOf(data));
   return [...finalValue(values), harmMeasure('lost-writes', 'The number of discarded concurrent writes', lost.size)];
 }
 
-export function survivingStates(world: World): readonly Replica[] {
-  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
-}
-
 export function survivorsAgree(world: World): boolean {
-  return survivingStates(world).every((state, _, [first]) => haveSameState(state, first));
+  return livingStates(replica, world).every((state, _, [first]) => haveSameState(state, first));
 }
 
 /** The writes that a replica has discarded for a concurrent one, and that no later write of the key had seen. */

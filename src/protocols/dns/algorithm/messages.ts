@@ -55,7 +55,7 @@ function isValue(value: string | null): string {
 /** Resolvers count times to live on their own clocks. */
 export type DnsEvent = EventsOf<typeof messages> & { readonly reading: ClockReading };
 export type Of<Type extends DnsEvent['type']> = Extract<DnsEvent, { type: Type }>;
-export const { send, step, payloadAt, stepOf, stepAt, stepsIn, lastStep, lastReceived, lastSent } = vocabularyOf(
+export const { send, step, payloadAt, stepOf, stepsIn, lastStep, lastReceived, lastSent } = vocabularyOf(
   messages,
   steps,
 );

@@ -1,12 +1,12 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
 import { say } from '#say';
-import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, type Risk, type World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { valuesText } from '../algorithm/messages.ts';
-import { heldAt } from '../algorithm/replica.ts';
+import { heldAt, replica } from '../algorithm/replica.ts';
 import { nextDot, replaces } from '../algorithm/schemes.ts';
-import { replicationOf, survivingStates, survivorsAgree } from './work.ts';
+import { replicationOf, survivorsAgree } from './work.ts';
 
 const HARMS = [
   ['no-lost-update', 'write was lost', say`a replica discarded a value that the next writer had not seen`],
@@ -25,7 +25,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       };
   const damage = wipeHarm(world, replicationOf(run));
   if (damage !== undefined) return damage;
-  const states = survivingStates(world);
+  const states = livingStates(replica, world);
   const keys = [...new Set(states.flatMap((state) => Object.keys(state.keys)))].sort();
   const [first] = states;
   if (first === undefined || keys[0] === undefined) return { text: 'No running replica has a write.', result: 'open' };

@@ -3,23 +3,16 @@ import { abridged } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   harmMeasure,
+  livingStates,
   operationWork,
   type ProcessId,
   type RunResult,
   type RunSoFar,
-  stateIn,
   type Wait,
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import {
-  finalValue,
-  type Progress,
-  type Replication,
-  replicationWork,
-  replicaWait,
-  survivors,
-} from '../../common/replication.ts';
+import { finalValue, type Progress, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
 import { heldAt, type Replica, replica } from '../algorithm/replica.ts';
@@ -47,7 +40,7 @@ export function measures(world: World, { trace, verdicts }: EndedRun): readonly 
       ...harmMeasure('false-siblings', 'The number of writes kept by mistake', wrong['false-sibling'].size),
       needsClaims: true,
     },
-    ...finalValue(survivingStates(world).map(contentOf)),
+    ...finalValue(livingStates(replica, world).map(contentOf)),
   ];
 }
 
@@ -57,14 +50,10 @@ function contentOf(state: Replica): string {
   return abridged(keys.map((key) => `${key}={${valuesOf(key).sort().join(', ')}}`).join(', '), 60) || 'empty';
 }
 
-export function survivingStates(world: World): readonly Replica[] {
-  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
-}
-
 export function survivorsAgree(world: World): boolean {
   const idsOf = (state: Replica) =>
     Object.keys(state.keys).flatMap((key) => heldAt(state, key).versions.map(({ id }) => id));
-  return new Set(survivingStates(world).map((state) => idsOf(state).sort().join())).size === 1;
+  return new Set(livingStates(replica, world).map((state) => idsOf(state).sort().join())).size === 1;
 }
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {

@@ -1,12 +1,12 @@
 /** Whom each process takes for the leader, and where it stands in the election. */
 
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
+import { livingStates, type ProcessId, type RunSoFar, type World } from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { node } from '../algorithm/node.ts';
 import type { Node } from '../algorithm/state.ts';
 
 export function scene(world: World, { scenario }: RunSoFar): Scene {
-  const living = livingNodes(world);
+  const living = livingStates(node, world);
   const ids = living.map(({ id }) => id);
   const leaders = living.filter(({ id, leader }) => id === leader);
   return {
@@ -27,10 +27,6 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
       return { note: id === state.ranked.findLast((one) => ids.includes(one)) ? 'highest alive' : undefined };
     }),
   };
-}
-
-export function livingNodes({ processes }: World): readonly Node[] {
-  return processes.flatMap(({ status, snapshot }) => (status === 'crashed' ? [] : (stateOf(node, snapshot) ?? [])));
 }
 
 function rowOf({ id, leader, answers, passed }: Node, phase: unknown, living: readonly ProcessId[]): Row {

@@ -1,9 +1,11 @@
 /** Who leads at the end, and what the election has cost. */
+
 import { say, type Words } from '#say';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
+  livingStates,
   type OutcomeTelling,
   type ProcessId,
   type Risk,
@@ -12,15 +14,15 @@ import {
 } from '../../../core/sim/define.ts';
 import { hasSince, isDownAtEnd } from '../../common/recent-history.ts';
 import { asks, yields } from '../algorithm/bully.ts';
+import { node } from '../algorithm/node.ts';
 import { objects, passesOn, wins } from '../algorithm/ring.ts';
 import { answerWait, waitOf } from '../algorithm/state.ts';
 import { twoLeaders } from '../claims/claims.ts';
-import { livingNodes } from '../figures/scene.ts';
 import { electionMessages, firstUnled, leadersAmong, runningNodes, UNLED } from './work.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { matches, trace, verdicts, scenario } = run;
-  const living = livingNodes(world);
+  const living = livingStates(node, world);
   const leaders = leadersAmong(living);
   if (leaders.length > 1) {
     const fault = say`${listOf(leaders)} lead at the same time`;

@@ -6,6 +6,7 @@ import {
   type AtArrival,
   type AtStep,
   type FocusSpec,
+  livingStates,
   narration,
   type Occasion,
   type ProcessId,
@@ -17,7 +18,6 @@ import type { messages, Named, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { passesOn, wins } from '../algorithm/ring.ts';
 import { answerWait, electionTime, higherThan, waitOf } from '../algorithm/state.ts';
-import { livingNodes } from '../figures/scene.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -92,7 +92,7 @@ function wasLeader({ who, event, past }: Occasion): boolean {
 }
 
 function rivalOf({ who, world }: Pick<Occasion, 'who' | 'world'>) {
-  return livingNodes(world()).find(({ id, leader }) => id !== who && leader === id);
+  return livingStates(node, world()).find(({ id, leader }) => id !== who && leader === id);
 }
 
 function ofParticipant(at: Occasion): Telling | undefined {
@@ -135,7 +135,7 @@ function ofFollower(at: AtStep<{ readonly leader: ProcessId }>): Telling {
   const { who, event, world } = at;
   const { leader } = at.detail;
   const settled = say`${leader} leads`;
-  const living = livingNodes(world());
+  const living = livingStates(node, world());
   const since = event.at - Math.max(0, ...living.map(waitOf));
   const focus = { chain: 1, effects: false, also: [{ type: 'Coordinator', from: leader, since }] };
   const news = { focus, despite: [answerWait] };

@@ -8,6 +8,7 @@ import {
   countMeasure,
   eventsOfKind,
   inReach,
+  livingStates,
   type ProcessId,
   type RunResult,
   type RunSoFar,
@@ -23,12 +24,11 @@ import { roleIn } from '../../common/leader.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { node } from '../algorithm/node.ts';
 import { higherThan, type Node } from '../algorithm/state.ts';
-import { livingNodes } from '../figures/scene.ts';
 
 export const UNLED = 'Not every running node has a leader that it can reach.';
 
 export function runningNodes(world: World): readonly Node[] {
-  return livingNodes(world).filter(({ id }) => withStatus(world, 'up', [id]).length > 0);
+  return livingStates(node, world).filter(({ id }) => withStatus(world, 'up', [id]).length > 0);
 }
 
 export function leadersAmong(nodes: readonly Node[]): readonly ProcessId[] {
@@ -69,7 +69,7 @@ export function electionMessages(trace: Trace): number {
 }
 
 export function measures(world: World, run: RunSoFar): readonly RunResult[] {
-  const leaders = leadersAmong(livingNodes(world));
+  const leaders = leadersAmong(livingStates(node, world));
   const rivalry = outageJobs(
     run,
     ['role'],
@@ -97,7 +97,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (leader !== null) {
     if (roleIn(world, process) === 'checking')
       return { text: say`${process} waits for ${leader} to answer its ping.`, needs: [leader] };
-    const isLed = inReach(world, process, leadersAmong(livingNodes(world))).includes(leader);
+    const isLed = inReach(world, process, leadersAmong(livingStates(node, world))).includes(leader);
     return isLed
       ? undefined
       : { text: say`${process} takes ${leader} for the leader until a ping goes unanswered.`, needs: [leader] };

@@ -1,4 +1,5 @@
 /** Gossip has no deadline: any node can be missed in any round. So only a rumor that dies out breaks the claim. */
+
 import { count, listOf } from '../../../core/base/words.ts';
 import {
   broken,
@@ -9,10 +10,12 @@ import {
   lowestOf,
   type ProcessId,
   type Situation,
+  situationAt,
   stateOf,
   undecided,
   upheld,
 } from '../../../core/sim/define.ts';
+import { steps } from '../algorithm/messages.ts';
 import { knows, node } from '../algorithm/node.ts';
 
 /** Memory: the nodes to which a message was sent. It may still be on its way. */
@@ -46,13 +49,11 @@ export const allLearn: Claim<readonly ProcessId[]> = {
   },
 };
 
-export const lastOne: Situation<null> = {
+export const lastOne = situationAt(steps, 'learn', {
   id: 'last-one',
   title: 'All nodes but one know the rumor',
-  on: ['learn'],
-  start: null,
-  observe: (_, world, { id }) => [null, unaware(world).length === 1 ? [id] : undefined],
-};
+  when: (_, __, world) => unaware(world).length === 1,
+});
 
 /** Memory: the pushes that are on their way, or null once the rumor has died out. */
 export const diesOut: Situation<readonly EventId[] | null> = {

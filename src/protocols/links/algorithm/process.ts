@@ -40,7 +40,7 @@ function handleItem(process: LinkProcess, { from, payload: { number } }: ItemEve
   ];
 }
 
-export const linkProcess = reducer<LinkProcess, ItemEvent | { readonly type: 'interval' }>({
+const linkProcess = reducer<LinkProcess, ItemEvent | { readonly type: 'interval' }>({
   id: 'links',
   create,
   start: (state) => [state, state.receives ? [] : [startTimer('interval', state.interval)]],

@@ -1,20 +1,22 @@
 /** Whether the replicas agree at the end, and which accepted writes were lost. */
+
 import { say } from '#say';
 import { roundedLength } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { survivorsDo } from '../../common/replication.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { replica } from '../algorithm/replica.ts';
 import { largestLead, lastingLead, NOTABLE_LEAD } from './lead.ts';
 import { CLOCK_RULES, heldWrites, lostWrites, ORDER_RULES, writeText } from './stamps.ts';
-import { contentOf, named, survivingStates, survivorsAgree } from './work.ts';
+import { contentOf, named, survivorsAgree } from './work.ts';
 
 export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling | undefined {
   const isBroken = (id: string) => verdicts.some(({ claim, holds }) => claim === id && holds === false);
   if (isBroken('converges')) return undefined;
   if (lastStep('accept', trace) === undefined) return { text: 'No write has reached a replica.', result: 'open' };
   const lost = lostWrites(world, trace);
-  const states = survivingStates(world);
+  const states = livingStates(replica, world);
   const [kept] = states.map(contentOf);
   const agree = kept !== undefined && survivorsAgree(world);
   const differ = kept ? say`The replicas still differ` : say`Every replica is down`;

@@ -4,24 +4,17 @@ import { count, listOf } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   harmMeasure,
+  livingStates,
   operationWork,
   type ProcessId,
   type RunResult,
   type RunSoFar,
-  stateIn,
   timeMeasure,
   type Wait,
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import {
-  finalValue,
-  type Progress,
-  type Replication,
-  replicationWork,
-  replicaWait,
-  survivors,
-} from '../../common/replication.ts';
+import { finalValue, type Progress, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import { isLater, payloadAt, stepsIn, type Version } from '../algorithm/messages.ts';
 import { tickOf } from '../algorithm/options.ts';
@@ -44,7 +37,7 @@ export function measures(world: World, run: RunSoFar): readonly RunResult[] {
     largestLead(run)?.lead ?? 0,
     { kind: 'harm', tolerance: Math.max(NOTABLE_LEAD, tickOf(run.scenario.options) / 2) },
   );
-  const values = survivingStates(world).map((state) => named(contentOf(state), 'key') || 'empty');
+  const values = livingStates(replica, world).map((state) => named(contentOf(state), 'key') || 'empty');
   return [
     harmMeasure('lost-writes', 'The number of lost writes', lostWrites(world, run.trace).length),
     ...(isHybrid(run) ? [lead] : []),
@@ -76,12 +69,8 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
   };
 }
 
-export function survivingStates(world: World): readonly Replica[] {
-  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
-}
-
 export function survivorsAgree(world: World): boolean {
-  return new Set(survivingStates(world).map((state) => contentOf(state).map(writeText).join())).size === 1;
+  return new Set(livingStates(replica, world).map((state) => contentOf(state).map(writeText).join())).size === 1;
 }
 
 export function contentOf({ store }: Replica): readonly Version[] {

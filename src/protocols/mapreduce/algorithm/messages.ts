@@ -74,7 +74,7 @@ export const steps = {
 
 export type JobEvent = EventsOf<typeof messages>;
 export type Of<Type extends JobEvent['type']> = Extract<JobEvent, { type: Type }>;
-export const { send, step, stepsIn, lastStep, lastSent, lastReceived, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, lastStep, lastSent, lastReceived } = vocabularyOf(messages, steps);
 
 export function tasksOf(kind: 'map' | 'reduce', length: number): readonly Task[] {
   return Array.from({ length }, (_, index) => `${kind} ${index + 1}`);

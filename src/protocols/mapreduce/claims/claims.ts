@@ -6,7 +6,6 @@ import {
   broken,
   type Claim,
   type LiveWorld,
-  type Situation,
   type Step,
   situationAt,
   stateOf,
@@ -104,16 +103,14 @@ function failedPremise(world: LiveWorld): string | undefined {
 }
 
 /** A random map can cause this without breaking a claim. */
-const wrongCounts: Situation<null> = {
+const wrongCounts = situationAt(steps, 'publish', {
   id: 'wrong-counts',
   title: 'The output files together miscount a word',
-  on: ['publish'],
-  start: null,
-  observe(_, world, { id }) {
+  when(_, __, world) {
     const files = stateOf(fileSystem, world.snapshotOf(FILE_SYSTEM));
-    return [null, files && outputOf(files).wrong.length > 0 ? [id] : undefined];
+    return files !== undefined && outputOf(files).wrong.length > 0;
   },
-};
+});
 
 export const situations = [
   wrongCounts,

@@ -72,7 +72,7 @@ export const steps = {
 
 export type ServerEvent = EventsOf<Omit<typeof messages, 'Reply' | 'Redirect'>>;
 export type Of<Type extends ServerEvent['type']> = Extract<ServerEvent, { type: Type }>;
-export const { send, step, stepsIn, lastReceived, lastStep, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);
 
 /** `3:x=1` */
 function entryText({ slot, command }: Entry): string {

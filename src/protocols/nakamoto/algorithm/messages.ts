@@ -64,4 +64,4 @@ type Local = 'proofOfWork' | 'mine' | 'pay' | 'attack' | 'spendAgain';
 export type NodeEvent = EventsOf<typeof messages> | { [Type in Local]: { readonly type: Type } }[Local];
 export type Of<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 export type BlocksEvent = Of<'Publish' | 'Relay' | 'Chain'>;
-export const { send, step, stepOf, stepsIn, lastStep, detailOf, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, lastStep, detailOf } = vocabularyOf(messages, steps);

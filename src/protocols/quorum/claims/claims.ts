@@ -9,6 +9,7 @@ import {
   type EventId,
   highestOf,
   type LiveWorld,
+  notPromised,
   type ProcessId,
   type Situation,
   stateOf,
@@ -22,7 +23,7 @@ import { replicasOf } from '../algorithm/options.ts';
 import { replica } from '../algorithm/replica.ts';
 import { standIn } from '../algorithm/stand-in.ts';
 import { eventsOf, type Floors, findMiss, type Kind, NO_FLOORS, OPERATION_STEPS } from './misses.ts';
-import { notPromised, whileQuorumsOverlap } from './premises.ts';
+import { whileQuorumsOverlap } from './premises.ts';
 
 export const seesLastWrite = whileQuorumsOverlap<Floors>({
   id: 'sees-last-write',

@@ -1,14 +1,7 @@
 /** What a setting promises: a claim is judged only where read and write quorums must overlap. */
 
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  type Claim,
-  type Finding,
-  highestOf,
-  type LiveWorld,
-  type ProcessId,
-  undecided,
-} from '../../../core/sim/define.ts';
+import { type Claim, highestOf, type LiveWorld, notPromised, type ProcessId } from '../../../core/sim/define.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
 
@@ -25,10 +18,6 @@ interface Used {
   readonly R?: number;
   readonly W?: number;
   readonly writeBack?: false;
-}
-
-export function notPromised(reason: string): Finding {
-  return undecided(`Nothing is promised: ${reason}.`);
 }
 
 export function whileQuorumsOverlap<Inner>(

@@ -55,7 +55,7 @@ export function describeRegister(start: Scenario): string {
   return `A register on N = ${start.processes.length} replicas starts empty, with R = ${sizeOf(start, 'R')} and W = ${sizeOf(start, 'W')}. A write first queries R replicas to choose its tag.`;
 }
 
-export function tagText(entry: Entry | undefined): string {
+function tagText(entry: Entry | undefined): string {
   return entry ? `${entry.version}.${entry.writer}` : NONE;
 }
 

@@ -1,8 +1,8 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, Situation, Step, TraceEvent } from '../../../core/sim/define.ts';
+import { type EventId, type Situation, type Step, situationAt, type TraceEvent } from '../../../core/sim/define.ts';
 import { termAt } from '../algorithm/log.ts';
-import { detailOf, type steps } from '../algorithm/messages.ts';
+import { detailOf, steps } from '../algorithm/messages.ts';
 import { contextOf, electionIn, leads } from './finding.ts';
 import type { Seen } from './reads.ts';
 import { staleRead } from './stale-read.ts';
@@ -53,13 +53,10 @@ const twoLeaders: Situation<PersistentMap<EventId>> = {
   },
 };
 
-const logOverwritten: Situation<null> = {
+const logOverwritten = situationAt(steps, 'truncate', {
   id: 'log-overwritten',
   title: 'Uncommitted entries are overwritten',
-  on: ['truncate'],
-  start: null,
-  observe: (memory, _, event) => [memory, [event.id]],
-};
+});
 
 interface Reigns {
   /** By process: the election that its leadership began with; null: it does not lead. */

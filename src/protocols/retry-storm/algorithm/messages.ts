@@ -34,4 +34,4 @@ export const steps = {
 
 export type StormEvent = EventsOf<typeof messages>;
 export type Of<Type extends StormEvent['type']> = Extract<StormEvent, { type: Type }>;
-export const { send, step, messageAt, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);

@@ -50,7 +50,7 @@ export function destinationOf(routers: readonly ProcessId[]): ProcessId {
   return present(routers[0], 'the first router');
 }
 
-export function linksOf(text: string, routers: readonly ProcessId[]): readonly Link[] {
+function linksOf(text: string, routers: readonly ProcessId[]): readonly Link[] {
   const links = parseLinks(text, routers);
   assert(links.ok, 'a scenario has valid links');
   return links.value;

@@ -17,7 +17,7 @@ export function routerOf(snapshot: Snapshot): Router {
 }
 
 /** The real distances to the destination, over links that work both ways. */
-export function realDistances({ routers, connected }: Network): ReadonlyMap<ProcessId, number> {
+function realDistances({ routers, connected }: Network): ReadonlyMap<ProcessId, number> {
   const destination = routers.find((one) => one.id === one.destination);
   const links = routers
     .flatMap(({ id, neighbors }) => neighbors.map((to) => ({ from: id, to })))

@@ -56,7 +56,7 @@ function isLostIn(world: World): (job: Job) => boolean {
 }
 
 /** The entries that are still in the ledger. */
-export function ledgerOf(run: RunSoFar) {
+function ledgerOf(run: RunSoFar) {
   const wipe = wipedAt(run, serverOf(run.scenario.processes));
   return stepsIn('book', run.trace)
     .filter(({ at }) => at >= wipe)

@@ -63,4 +63,4 @@ export const steps = {
 
 export type SagaEvent = EventsOf<typeof messages>;
 export type Of<Type extends SagaEvent['type']> = Extract<SagaEvent, { type: Type }>;
-export const { send, step, stepOf, messageAt, stepsIn, lastStep, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, messageOf } = vocabularyOf(messages, steps);

@@ -1,9 +1,9 @@
 /** How a run ends: whether the replicas have the whole log, and the same state. */
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
 import { replica } from '../algorithm/replica.ts';
 import { digestOf } from '../algorithm/state-machine.ts';
 import * as strings from '../strings.ts';
-import { behindIn, running } from './work.ts';
+import { behindIn } from './work.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { scenario, trace, verdicts } = run;
@@ -29,7 +29,7 @@ function tellReplicas(world: World, { scenario, trace, verdicts }: EndedRun): Ou
   if (trace.steps('append').length > longest) return { result: 'allowed', text: strings.entriesLost };
   const behind = behindIn(world);
   if (behind.length > 0) return { result: 'open', text: strings.lackEntries(behind, behind.length) };
-  const replicas = running(world);
+  const replicas = livingStates(replica, world);
   if (new Set(replicas.map(({ state }) => digestOf(state))).size > 1 && verdicts.every(({ holds }) => holds !== false))
     return { result: 'allowed', text: strings.endsDifferently };
   const names = replicas.map(({ id }) => id);

@@ -5,6 +5,7 @@ import {
   type AtArrival,
   type AtEvent,
   type AtStep,
+  livingStates,
   narration,
   type ProcessId,
   stateIn,
@@ -27,7 +28,6 @@ import { isNew, leavesNoGap, type Replica, replica, timeOfChange } from '../algo
 import { digestOf } from '../algorithm/state-machine.ts';
 import { BEHIND, shownState } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
-import { running } from './work.ts';
 
 /** So many entries are enough to show an order. Later ones repeat the idea. */
 const FIRST_ENTRIES = 3;
@@ -168,7 +168,7 @@ function ofCatchUp({ who, event, detail: { index }, past, scenario }: AtStep<App
 }
 
 function ofLag({ who, detail, world, past }: AtStep<Applied>): Telling | undefined {
-  const late = running(world()).find(({ applied }) => applied === detail.index - BEHIND);
+  const late = livingStates(replica, world()).find(({ applied }) => applied === detail.index - BEHIND);
   if (late === undefined || who !== late.sequencer) return undefined;
   const then = lastStep('apply', past, (one) => one.process === who && one.detail.index === late.applied);
   if (then !== undefined && then.detail.state !== digestOf(late.state)) return undefined;
@@ -182,7 +182,7 @@ function ofLag({ who, detail, world, past }: AtStep<Applied>): Telling | undefin
 
 /** Told once all running replicas have the same log and state. */
 function ofLevel({ detail, world, scenario }: AtStep<Applied>): Telling | undefined {
-  const replicas = running(world());
+  const replicas = livingStates(replica, world());
   const [first, second] = replicas;
   const hasSameState = ({ state }: Replica) => digestOf(state) === detail.state;
   if (!first || !second || replicas.some(({ logDigest }) => logDigest !== detail.log)) return undefined;

@@ -5,12 +5,12 @@ import {
   harmMeasure,
   inReach,
   type Job,
+  livingStates,
   type Measure,
   operationText,
   type ProcessId,
   type RunSoFar,
   stateIn,
-  stateOf,
   statesIn,
   type Wait,
   type Work,
@@ -20,7 +20,7 @@ import { outageJobs } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { appliedWork } from '../../common/unapplied.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { type Replica, replica } from '../algorithm/replica.ts';
+import { replica } from '../algorithm/replica.ts';
 import * as strings from '../strings.ts';
 
 /** Besides the clients' commands, each entry must reach each replica that is not down. */
@@ -31,7 +31,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       .map(({ process, detail, at }) => [`${process} ${detail.index}`, at]),
   );
   const replicas = statesIn(replica, world);
-  const owed = running(world);
+  const owed = livingStates(replica, world);
   const entries = stepsIn('append', run.trace).filter(({ detail }) => detail.index <= (replicas[0]?.log.length ?? 0));
   const jobs = entries.flatMap(({ at: from, detail: { index } }) =>
     replicas.flatMap((one): Job[] => {
@@ -62,13 +62,9 @@ function sequencerWork(run: RunSoFar): Work {
   };
 }
 
-export function running({ processes }: World): readonly Replica[] {
-  return processes.flatMap(({ status, snapshot }) => (status === 'crashed' ? [] : (stateOf(replica, snapshot) ?? [])));
-}
-
 export function behindIn(world: World): readonly ProcessId[] {
   const length = statesIn(replica, world)[0]?.log.length ?? 0;
-  return running(world).flatMap(({ id, applied }) => (applied < length ? id : []));
+  return livingStates(replica, world).flatMap(({ id, applied }) => (applied < length ? id : []));
 }
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {

@@ -2,6 +2,7 @@
 
 import {
   type EventId,
+  livingStates,
   type ProcessId,
   type RunSoFar,
   stateOf,
@@ -47,10 +48,8 @@ export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): stri
 }
 
 /** The nodes that are neither crashed nor have left. */
-export function presentMembers({ processes }: World): readonly Member[] {
-  return processes
-    .flatMap(({ status, snapshot }) => (status === 'crashed' ? [] : (stateOf(member, snapshot) ?? [])))
-    .filter((state) => !hasLeft(state));
+export function presentMembers(world: World): readonly Member[] {
+  return livingStates(member, world).filter((state) => !hasLeft(state));
 }
 
 function isNews({ status, incarnation }: Update): boolean {

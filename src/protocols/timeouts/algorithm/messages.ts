@@ -41,4 +41,4 @@ export const steps = {
 
 export type TimeoutEvent = EventsOf<typeof messages>;
 export type Of<Type extends TimeoutEvent['type']> = Extract<TimeoutEvent, { type: Type }>;
-export const { send, step, messageOf, payloadAt, stepsIn, lastStep, lastSent } = vocabularyOf(messages, steps);
+export const { send, step, messageOf, payloadAt, stepsIn, lastSent } = vocabularyOf(messages, steps);
