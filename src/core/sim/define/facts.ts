@@ -49,18 +49,6 @@ export type Facts<State> = readonly (
 // biome-ignore lint/suspicious/noExplicitAny: `kind()` has checked each source against the state
 type AnyState = any;
 
-function specOf(fact: string | FactSpec<AnyState>): FactSpec<AnyState> {
-  return typeof fact === 'string' ? { field: fact, label: inWords(fact).toLowerCase() } : fact;
-}
-
-function sourceOf(fact: FactSpec<AnyState>): Source<AnyState, Json> {
-  return 'of' in fact ? fact.of : 'set' in fact ? fact.set : 'micros' in fact ? fact.micros : fact.field;
-}
-
-function read(source: Source<AnyState, Json>, state: AnyState): AnyState {
-  return (typeof source === 'string' ? state[source] : source(state)) ?? null;
-}
-
 /** A goal reads its fields after every step, so each is computed alone. */
 export function readersOf(facts: Facts<AnyState>): CardAccess['fields'] {
   return facts.flatMap((one): CardAccess['fields'] => {
@@ -101,6 +89,18 @@ function rowOf(fact: FactSpec<AnyState>, state: AnyState, durable: readonly stri
   return text === null
     ? []
     : { name: label, value: text, stable: typeof stable === 'function' ? stable(state) : stable };
+}
+
+function specOf(fact: string | FactSpec<AnyState>): FactSpec<AnyState> {
+  return typeof fact === 'string' ? { field: fact, label: inWords(fact).toLowerCase() } : fact;
+}
+
+function sourceOf(fact: FactSpec<AnyState>): Source<AnyState, Json> {
+  return 'of' in fact ? fact.of : 'set' in fact ? fact.set : 'micros' in fact ? fact.micros : fact.field;
+}
+
+function read(source: Source<AnyState, Json>, state: AnyState): AnyState {
+  return (typeof source === 'string' ? state[source] : source(state)) ?? null;
 }
 
 /** One fact for each state field with a short text form, except those that the picture shows anyway. */
