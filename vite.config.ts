@@ -8,6 +8,7 @@ import { guestSource } from './scripts/guest-source.ts';
 import { keyedTexts, languages } from './scripts/languages/plugin.ts';
 import { leanPdf } from './scripts/lean-pdf.ts';
 import { licenses } from './scripts/licenses.ts';
+import { linkPastToolkit } from './scripts/link-past-toolkit.ts';
 import { offline } from './scripts/offline.ts';
 import { OLDEST_BROWSERS } from './scripts/oldest-browsers.ts';
 import { contentSecurityPolicy } from './scripts/security.ts';
@@ -21,6 +22,7 @@ export default defineConfig({
     languages(contentsPatch),
     contents('en'),
     guestSource(),
+    linkPastToolkit(),
     leanPdf(),
     react(),
     notices.main,
@@ -36,7 +38,7 @@ export default defineConfig({
     },
   },
   css: SHORT_CLASS_NAMES,
-  worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },
+  worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), linkPastToolkit(), notices.worker] },
   build: {
     target: OLDEST_BROWSERS,
     sourcemap: false,

@@ -6,6 +6,7 @@
 import { basename, resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { assert } from '../src/core/base/assert.ts';
+import { TOOLKIT } from './link-past-toolkit.ts';
 
 /** As a file's first line, it lets Chromium compile the file on another thread, and not each function at its first call. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
@@ -35,6 +36,8 @@ const FILES = {
 const PARTS_OF_LAB = { kernel: '/src/core/', narrator: '/src/story/', shapes: '/src/draw/' };
 /** The front page loads it later. The helpers that it shares with other protocols go into `lab`. */
 const RAFT = 'src/protocols/raft/index.ts';
+/** The parts of the protocols' toolkit that go into `lab`, because most protocols need them. */
+const COMMON_TOOLS = /\/core\/(sim\/define\/|check\/(clock-premise|luck|monitor|timely)\.ts|base\/mean\.ts)/;
 /** `index.html` has these buttons, so it needs their styles. */
 const BAR = 'src/app/player/tool-bar/bar-buttons.tsx';
 /** A language's formatter needs it, and must load before `lab`, whose texts are translated as it runs. */
@@ -56,8 +59,7 @@ export function firstLoad(): Plugin {
       const importedBy = (path: string) =>
         reachable(
           [normalizePath(resolve(import.meta.dirname, '..', path))],
-          // Of a library, the bundler adds the parts that are used.
-          (id) => this.getModuleInfo(id)?.importedIds.filter((one) => !one.includes('/node_modules/')) ?? [],
+          (id) => this.getModuleInfo(id)?.importedIds.filter((one) => isNeededBy(id, one)) ?? [],
         );
       const shared = [RAFT, ...SHARED_BY_FORMS].flatMap(importedBy).filter((id) => !id.includes('/protocols/raft/'));
       // A file with styles of its own is asked for only when they have arrived, one round trip later.
@@ -68,7 +70,7 @@ export function firstLoad(): Plugin {
       const more: Record<string, readonly string[]> = { index: importedBy(SAY), lab: [...shared, ...styles] };
       for (const [name, path] of Object.entries(FILES))
         for (const id of [...importedBy(path), ...(more[name] ?? [])])
-          if (!fileOf.has(id)) fileOf.set(id, name === 'lab' ? partOfLab(id) : name);
+          if (!fileOf.has(id) && !TOOLKIT.test(id)) fileOf.set(id, name === 'lab' ? partOfLab(id) : name);
     },
     generateBundle: {
       order: 'post',
@@ -92,6 +94,11 @@ export function firstLoad(): Plugin {
       return html.replace('</title>', `</title>${links.join('')}`);
     },
   };
+}
+
+/** Of a library and of the rest of the toolkit, the bundler adds the parts that are used. */
+function isNeededBy(importer: string, id: string): boolean {
+  return TOOLKIT.test(importer) ? COMMON_TOOLS.test(id) : !id.includes('/node_modules/');
 }
 
 function partOfLab(id: string): string {

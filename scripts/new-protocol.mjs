@@ -18,7 +18,7 @@ const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}`.replaceAll('-', 
 cpSync(join(root, 'scripts/scaffold'), folder, { recursive: true });
 for (const file of readdirSync(folder, { recursive: true }).filter((one) => one.includes('.')))
   rewrite(join(folder, file), (text) =>
-    text.replace('my-protocol', name).replace('My protocol', title).replace('../../src/', '../../'),
+    text.replace('my-protocol', name).replace('My protocol', title).replaceAll('../../src/protocols/', '../'),
   );
 rewrite(registry, (text) =>
   text.replace(/(const drafts\b.* = \[)(\]?)/, (_, start, close) => `${start}'${name}'${close || ', '}`),

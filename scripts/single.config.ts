@@ -8,6 +8,7 @@ import { guestSource } from './guest-source.ts';
 import { keyedTexts, oneLanguage } from './languages/plugin.ts';
 import { leanPdf } from './lean-pdf.ts';
 import { licenses } from './licenses.ts';
+import { linkPastToolkit } from './link-past-toolkit.ts';
 import { OLDEST_BROWSERS } from './oldest-browsers.ts';
 import { singleFile, workersInside } from './single-file.ts';
 
@@ -24,6 +25,7 @@ export default defineConfig({
     oneLanguage(LANGUAGE),
     contents(LANGUAGE),
     guestSource(),
+    linkPastToolkit(),
     workersInside(),
     leanPdf(),
     react(),
@@ -38,7 +40,7 @@ export default defineConfig({
   // Browsers do not start module workers from a page on disk.
   worker: {
     format: 'iife',
-    plugins: () => [LANGUAGE !== 'en' && keyedTexts(), guestSource(), notices.worker],
+    plugins: () => [LANGUAGE !== 'en' && keyedTexts(), guestSource(), linkPastToolkit(), notices.worker],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: {

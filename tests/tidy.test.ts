@@ -218,6 +218,19 @@ describe('the layers', () => {
     expect(retiring.map(({ path }) => path)).toEqual([`${RETIRED}loading.ts`]);
   });
 
+  it('give a protocol the lab through the toolkit alone, which has nothing that none uses', () => {
+    const ofProtocols = imports.filter(({ path }) => /^protocols\/.*\//.test(path));
+    const direct = ofProtocols.filter(({ path, of }) => /^(core|story|draw)\//.test(targetOf(path, of) ?? ''));
+    expect(direct.map(({ path, of }) => `${path} imports ${of}`)).toEqual([]);
+    const lists = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].flatMap(([, list]) => list.split(','));
+    const used = sources.flatMap(({ text }) => lists(text, /\{([^{}]*)\} from '[./]*toolkit\.ts'/g));
+    const usedNames = new Set(used.map((name) => name.trim().replace(/^type | as .*/g, '')));
+    const offered = lists(readFileSync(join(SRC, 'protocols/toolkit.ts'), 'utf8'), /\{([^{}]*)\} from/g);
+    const offeredNames = offered.flatMap((name) => /\w+(?=\s*$)/.exec(name) ?? []);
+    expect(offeredNames.length).toBeGreaterThan(300);
+    expect(offeredNames.filter((name) => !usedNames.has(name))).toEqual([]);
+  });
+
   it('meet protocols at their entry points only', () => {
     const trespassing = imports.filter(({ path, of }) => {
       const target = targetOf(path, of);

@@ -1,20 +1,16 @@
+import type { Claim, EventId, EventsOf, ProcessId, Step } from '../../src/protocols/toolkit.ts';
 import {
   broken,
-  type Claim,
   cancelTimer,
   defineProtocol,
-  type EventId,
-  type EventsOf,
   kind,
   MS,
   message,
-  type ProcessId,
   readRuns,
   reducer,
-  type Step,
   startTimer,
   vocabularyOf,
-} from '../../src/core/sim/define.ts';
+} from '../../src/protocols/toolkit.ts';
 
 // Payloads and the details of steps are JSON, so they are types, not interfaces.
 type News = { readonly text: string };

@@ -1,13 +1,13 @@
 /** The outcomes of transactions and replicated data follow from the run, edited or not. */
 import { expect, it } from 'vitest';
 import { parseText } from '../../src/core/scenario/text/text.ts';
-import { statesIn } from '../../src/core/sim/define.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { drawAnomaly } from '../../src/draw/scene/elements/anomaly.ts';
 import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { database } from '../../src/protocols/isolation/algorithm/store.ts';
 import { latestAnomaly } from '../../src/protocols/isolation/claims/anomalies.ts';
+import { statesIn } from '../../src/protocols/toolkit.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';

@@ -1,7 +1,6 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 
-import { timeText } from '../../core/base/words.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, timeText } from '../toolkit.ts';
 import rooms from './accidental-corruption.rooms?raw';
 import { accidents, behaviours, lie } from './algorithm/lies.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** Practice questions on the hold-back queue. */
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { causalTurn } from './algorithm/member.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of broadcast. */
-import { type Controls, MS, type Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Press } from '../toolkit.ts';
 
 const ASK = {
   fault: (press: Press) => `trigger ${pressedProcess(press, press.scenario.processes)} timer=ask`,

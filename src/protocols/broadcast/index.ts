@@ -1,9 +1,7 @@
 /** Broadcast in a group chat: best-effort, reliable, and in FIFO, causal or total order. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { clockText } from '../../core/model/trace/logical-clock.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
+import { clockText, defineProtocol, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { PROMPTS } from './algorithm/chat.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/member.ts';

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of the Byzantine generals. */
-import type { Controls, Press, Scenario, Setting } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press, Scenario, Setting } from '../toolkit.ts';
 import { traitorsIn } from './algorithm/lies.ts';
 
 export const controls = (scenario: Scenario): Controls => ({

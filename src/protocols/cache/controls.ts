@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of caches. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [{ request: 'read' }, { request: 'write' }, { title: 'Delay a set', fault: 'delay first Set by=400ms' }],

@@ -1,6 +1,6 @@
 /** A look-aside cache with leases, as in Facebook's memcache. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { cacheServer } from './algorithm/cache-server.ts';
 import { cast, names } from './algorithm/cast.ts';
 import { client } from './algorithm/client.ts';

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figures of chain replication and of CRAQ. */
-import { type Controls, MS, type Press, type ProcessId } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Press, type ProcessId } from '../toolkit.ts';
 import { isController } from './algorithm/configuration.ts';
 
 const SERVERS = { count: 'S', title: 'Servers', range: { from: 2, to: 6, step: 1 } };

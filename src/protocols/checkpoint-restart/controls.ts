@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of checkpoint and restart. */
-import { type Controls, MS, type Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Press } from '../toolkit.ts';
 import { COORDINATOR } from './algorithm/options.ts';
 
 export const controls = (): Controls => ({

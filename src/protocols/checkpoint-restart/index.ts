@@ -1,6 +1,6 @@
 /** Two answers to a failed node: restart the whole job from a checkpoint, or carry on with the other nodes. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { coordinator } from './algorithm/coordinator.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';

@@ -1,5 +1,5 @@
 /** Practice questions on Chord. */
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { ownsKey } from './algorithm/lookup.ts';
 
 const LOOKUPS = [3, 8, 19, 32, 47, 56, 61].map((key) => `@0s C1 lookup key=${key} node=N42`).join('\n');

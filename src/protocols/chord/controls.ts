@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of Chord. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 import { ringSize } from './algorithm/options.ts';
 
 /** Odd, so that successive lookups visit every key of the ring. */

@@ -1,7 +1,6 @@
 /** Chord: lookups on a ring in which each node knows only a few others, with Zave's corrections to its maintenance. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { checkNames, fingerStart, usualNames } from './algorithm/identifiers.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of circuit switching. */
-import { type Controls, type Press, stateIn } from '../../core/sim/define.ts';
+import { type Controls, type Press, stateIn } from '../toolkit.ts';
 import { PHONE, sendersIn } from './algorithm/cast.ts';
 import { source } from './algorithm/ends.ts';
 

@@ -1,7 +1,6 @@
 /** A call and bursts of data share one line: in reserved slots, or through one queue. */
 
-import { ok } from '../../core/base/result.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, ok, readRuns } from '../toolkit.ts';
 import { cast } from './algorithm/cast.ts';
 import { receiver, source } from './algorithm/ends.ts';
 import { flaws, listing } from './algorithm/listing.ts';

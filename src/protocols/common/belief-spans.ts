@@ -1,6 +1,6 @@
 /** Truth and belief of a run as spans of time: what each process was, and what the others took it for. */
 
-import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../core/sim/define.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../toolkit.ts';
 
 export interface Span<State> {
   readonly from: TrueTime;

@@ -1,4 +1,4 @@
-import type { Flight, World } from '../../core/sim/world.ts';
+import type { Flight, World } from '../toolkit.ts';
 
 /** The messages on the wire, and those that wait their turn in a server's queue. */
 export function comingMessages({ flights, processes }: World): readonly Flight[] {

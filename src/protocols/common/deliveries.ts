@@ -1,6 +1,5 @@
 /** What has become of the latest numbered messages on one link. The scenes of `links` and `udp-game` show it. */
-import type { EventId, ProcessId, Trace } from '../../core/sim/define.ts';
-import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
+import { type EventId, isTransportStep, type ProcessId, type Trace } from '../toolkit.ts';
 
 /**
  * `late`: received after one that was sent later. On reliable links one that is `held` has arrived, and waits for one

@@ -1,25 +1,22 @@
 /** What any failure detector is for: to run, to notice crashes and restarts, and to make few mistakes. */
 
 import * as strings from '#strings/common-detectors.ts';
-import { scanned } from '../../core/model/trace/scan.ts';
-import {
-  type EventId,
-  type Fault,
-  harmMeasure,
-  type Incident,
-  type Job,
-  type Measure,
-  type Micros,
-  type OutcomeTelling,
-  type ProcessId,
-  type ProtocolSpec,
-  type RunSoFar,
-  type Trace,
-  timeMeasure,
-  type Wait,
-  type Work,
-} from '../../core/sim/define.ts';
-import { isDown } from '../../draw/scene/xy-chart/parts.ts';
+import type {
+  EventId,
+  Fault,
+  Incident,
+  Job,
+  Measure,
+  Micros,
+  OutcomeTelling,
+  ProcessId,
+  ProtocolSpec,
+  RunSoFar,
+  Trace,
+  Wait,
+  Work,
+} from '../toolkit.ts';
+import { harmMeasure, isDown, scanned, timeMeasure } from '../toolkit.ts';
 import { type Belief, opinionAt, type Span, scanBeliefs } from './belief-spans.ts';
 
 interface Opinion extends Span<Belief> {

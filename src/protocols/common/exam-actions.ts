@@ -1,9 +1,7 @@
 /** Steps that the exam questions of several topics have. */
 
 import * as strings from '#strings/practice-exam.ts';
-import type { ProcessId } from '../../core/model/scenario.ts';
-import type { ExamAction } from '../../core/questions/exam.ts';
-import type { HeldRun } from '../../core/sim/engine/held-run.ts';
+import type { ExamAction, HeldRun, ProcessId } from '../toolkit.ts';
 
 export function restartAction(run: HeldRun, process: ProcessId, weight = 0.2): ExamAction {
   return {

@@ -1,8 +1,6 @@
 /** Chooses the few possibilities that a question asks about, where a state has many. */
 
-import type { Possibility } from '../../core/questions/exam.ts';
-import { hash } from '../../core/sim/define.ts';
-import { RandomSource } from '../../core/sim/random-source.ts';
+import { hash, type Possibility, RandomSource } from '../toolkit.ts';
 
 const ASKED = 4;
 

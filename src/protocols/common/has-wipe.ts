@@ -1,4 +1,4 @@
-import type { Fault } from '../../core/sim/define.ts';
+import type { Fault } from '../toolkit.ts';
 
 export function hasWipe(faults: readonly Fault[]): boolean {
   return faults.some(({ kind }) => kind === 'wipe');

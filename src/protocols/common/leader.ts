@@ -1,21 +1,8 @@
 /** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
 import type { Words } from '#say';
 import * as strings from '#strings/common-cluster.ts';
-import { joined } from '../../core/base/words.ts';
-import {
-  inReach,
-  isCut,
-  type Occasion,
-  operationText,
-  type ProcessId,
-  type RunSoFar,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../core/sim/define.ts';
-import { type Reason, whySilent, whyUnanswered } from '../../story/why/holdup.ts';
+import type { Occasion, ProcessId, Reason, RunSoFar, Trace, Wait, Work, World } from '../toolkit.ts';
+import { inReach, isCut, joined, operationText, whySilent, whyUnanswered, withStatus } from '../toolkit.ts';
 import { type Instant, outageJobs } from './outages.ts';
 import { currentOperation } from './retries.ts';
 

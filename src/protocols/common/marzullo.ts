@@ -1,5 +1,5 @@
 /** Marzullo's algorithm (Marzullo 1984; RFC 5905 §11.2.1): the smallest interval that most sources agree on. */
-import type { ProcessId } from '../../core/sim/define.ts';
+import type { ProcessId } from '../toolkit.ts';
 
 /** What the answer of one server allows, both ends included. */
 export interface Interval {

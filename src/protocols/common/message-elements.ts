@@ -1,8 +1,7 @@
 /** Messages as arrows between the lanes of a chart over time. */
 import * as strings from '#strings/scene.ts';
-import type { ElementStyle, Pair, XyElement } from '../../core/scene/xy-chart.ts';
-import type { EventId, Micros, ProcessId, Trace, TrueTime } from '../../core/sim/define.ts';
-import { endsOf } from '../../story/find-messages.ts';
+import type { ElementStyle, EventId, Micros, Pair, ProcessId, Trace, TrueTime, XyElement } from '../toolkit.ts';
+import { endsOf } from '../toolkit.ts';
 
 export interface Journey {
   readonly send: EventId;

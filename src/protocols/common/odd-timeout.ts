@@ -2,7 +2,7 @@
 
 import type { Words } from '#say';
 import * as strings from '#strings/common-detectors.ts';
-import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
+import type { ProcessId, RunSoFar, TraceEvent, World } from '../toolkit.ts';
 import { isForced } from './past-events.ts';
 import { hasJustResumed } from './recent-history.ts';
 

@@ -1,7 +1,7 @@
 /** The sentence for a leader that was replaced, and cannot hear of it. */
 import type { Words } from '#say';
 import { titleOldLeader } from '#strings/common-cluster.ts';
-import { type AtEvent, type EventId, isCut, type ProcessId, type Telling, type Trace } from '../../core/sim/define.ts';
+import { type AtEvent, type EventId, isCut, type ProcessId, type Telling, type Trace } from '../toolkit.ts';
 
 interface Office {
   readonly role: string;

@@ -1,6 +1,5 @@
 /** The periods in which a service, such as having a leader, was missing. */
-import { eventsOfKind, type Job, type Json, type ProcessId, type RunSoFar } from '../../core/sim/define.ts';
-import { linksCutBy } from '../../core/sim/network/links.ts';
+import { eventsOfKind, type Job, type Json, linksCutBy, type ProcessId, type RunSoFar } from '../toolkit.ts';
 
 /** The system at one instant, read from the trace without a replay. */
 export interface Instant {

@@ -1,5 +1,5 @@
 /** Questions about a run's past, with which sentences check their premises. */
-import type { EventId, ProcessId, RunSoFar, Trace, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import type { EventId, ProcessId, RunSoFar, Trace, TraceEvent, TrueTime } from '../toolkit.ts';
 
 /** The arrival, timer or restart that the event's process was handling. */
 export function triggerOf(trace: Trace, event: EventId): TraceEvent | undefined {

@@ -1,5 +1,5 @@
 /** The process at which one of a topic's actions is aimed. */
-import type { Press, ProcessId } from '../../core/sim/define.ts';
+import type { Press, ProcessId } from '../toolkit.ts';
 
 /** The selected one of `among`. Without a selection, the first that runs, and of those the first that is not `spent`. */
 export function pressedProcess(

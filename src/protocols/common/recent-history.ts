@@ -1,7 +1,6 @@
 /** What has lately happened to one process, for the sentences about it. */
 
-import { type EventId, eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../../core/sim/define.ts';
-import { changesOf } from '../../story/why/setback.ts';
+import { changesOf, type EventId, eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../toolkit.ts';
 import { triggerOf } from './past-events.ts';
 
 export function isCausedByTimer(trace: Trace, event: EventId, timer: string): boolean {

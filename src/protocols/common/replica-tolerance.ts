@@ -1,13 +1,6 @@
 /** Why a fault does no harm to replicas that work alone and catch up with each other later. */
 import type { Words } from '#say';
-import {
-  type Incident,
-  type ProcessId,
-  type RunSoFar,
-  reasonTable,
-  type Tolerance,
-  type World,
-} from '../../core/sim/define.ts';
+import { type Incident, type ProcessId, type RunSoFar, reasonTable, type Tolerance, type World } from '../toolkit.ts';
 import { type Replication, survivors, wipeHarm } from './replication.ts';
 
 /** How a protocol's replicas catch up, and its sentences about that. */

@@ -1,5 +1,4 @@
 import { say, type Words } from '#say';
-import { countWhile } from '../../core/base/count-while.ts';
 import type {
   Job,
   OutcomeTelling,
@@ -13,7 +12,8 @@ import type {
   Wait,
   Work,
   World,
-} from '../../core/sim/define.ts';
+} from '../toolkit.ts';
+import { countWhile } from '../toolkit.ts';
 import { isUp, serviceWork } from './store-work.ts';
 
 /** From `at` on, a replica needs no update of `stream` up to `rank` any more. */

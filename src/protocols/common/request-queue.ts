@@ -1,7 +1,5 @@
 /** Client requests that wait at a server, in order of arrival and without duplicates. */
-import { PersistentMap } from '../../core/base/persistent-map.ts';
-import { Queue } from '../../core/base/queue.ts';
-import type { ProcessId } from '../../core/sim/define.ts';
+import { PersistentMap, type ProcessId, Queue } from '../toolkit.ts';
 
 interface Numbered {
   readonly client: ProcessId;

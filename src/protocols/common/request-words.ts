@@ -1,8 +1,8 @@
 /** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
 
 import { say, type Words } from '#say';
-import { count, joined } from '../../core/base/words.ts';
-import type { ClientState, ProcessId, Tally, TextResult, World } from '../../core/sim/define.ts';
+import type { ClientState, ProcessId, Tally, TextResult, World } from '../toolkit.ts';
+import { count, joined } from '../toolkit.ts';
 import { clientIn } from './retries.ts';
 
 /** The state of a client that waits for an answer. */

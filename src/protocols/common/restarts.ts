@@ -1,5 +1,5 @@
 /** Finds the restart that may explain what a process has kept or forgotten. */
-import { type EventId, eventsOfKind, type Trace } from '../../core/sim/define.ts';
+import { type EventId, eventsOfKind, type Trace } from '../toolkit.ts';
 
 /** The last restart of the event's process, if it came after the event. */
 export function restartAfter(trace: Trace, event: EventId): EventId | undefined {

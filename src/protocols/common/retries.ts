@@ -1,18 +1,8 @@
 /** Sentences for clients made by `retryingClient`. */
 import { fromTrace } from '#say';
 import * as strings from '#strings/common-cluster.ts';
-import { asSentence, joined } from '../../core/base/words.ts';
-import { tellGiveUp } from '../../core/sim/define/tell.ts';
-import {
-  type ClientState,
-  type Occasion,
-  type OperationInput,
-  operationText,
-  type ProcessId,
-  type Telling,
-  type World,
-} from '../../core/sim/define.ts';
-import { whyUnanswered } from '../../story/why/holdup.ts';
+import type { ClientState, Occasion, OperationInput, ProcessId, Telling, World } from '../toolkit.ts';
+import { asSentence, joined, operationText, tellGiveUp, whyUnanswered } from '../toolkit.ts';
 
 export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
   // The callers' protocols have no other kind of client.

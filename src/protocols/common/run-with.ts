@@ -1,6 +1,4 @@
-import type { Pieces } from '../../core/base/pieces.ts';
-import type { Options } from '../../core/model/scenario.ts';
-import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { advance, begin, type Options, type Pieces, type Simulation } from '../toolkit.ts';
 
 const EVENTS_PER_YIELD = 256;
 

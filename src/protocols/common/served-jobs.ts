@@ -1,12 +1,5 @@
 /** Ongoing work for several users, each of which should be served again and again. */
-import {
-  type Job,
-  type ProcessId,
-  recurringJobs,
-  type TrueTime,
-  type World,
-  withStatus,
-} from '../../core/sim/define.ts';
+import { type Job, type ProcessId, recurringJobs, type TrueTime, type World, withStatus } from '../toolkit.ts';
 /** A job for each gap between two services of a user. Nothing is owed to a crashed user, unless all have crashed. */
 export function servedJobs(
   world: World,

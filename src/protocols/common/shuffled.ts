@@ -1,4 +1,4 @@
-import { hash, type ProcessId } from '../../core/sim/define.ts';
+import { hash, type ProcessId } from '../toolkit.ts';
 
 /** The processes in a random order, drawn at `address`. Leaving one out does not change the order of the others. */
 export function shuffled(seed: number, address: string, processes: readonly ProcessId[]): readonly ProcessId[] {

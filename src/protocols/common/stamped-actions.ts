@@ -1,6 +1,6 @@
 /** The actions beside the figures of Lamport clocks and vector clocks. */
 import * as strings from '#strings/common-logical-clocks.ts';
-import type { ControlAction, Press } from '../../core/sim/define.ts';
+import type { ControlAction, Press } from '../toolkit.ts';
 import { pressedProcess } from './pressed-process.ts';
 
 export const stampedActions = (): readonly ControlAction[] => [

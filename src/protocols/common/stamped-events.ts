@@ -1,14 +1,15 @@
 /** Finds the events in a trace that processes stamped with their own logical clocks. */
-import { present } from '../../core/base/assert.ts';
-import {
-  type ClockValue,
-  clockText,
-  isStamp,
-  type StampDetail,
-  stampOf,
-} from '../../core/model/trace/logical-clock.ts';
-import type { EventId, MessageQuery, ProcessId, Trace } from '../../core/sim/define.ts';
-import type { Selection, Target } from '../../story/view/selection.ts';
+import type {
+  ClockValue,
+  EventId,
+  MessageQuery,
+  ProcessId,
+  Selection,
+  StampDetail,
+  Target,
+  Trace,
+} from '../toolkit.ts';
+import { clockText, isStamp, present, stampOf } from '../toolkit.ts';
 
 export interface StampedEvent<Value extends ClockValue> extends StampDetail<Value> {
   /** The `stamp` step event. */

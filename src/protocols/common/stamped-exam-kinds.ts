@@ -1,9 +1,7 @@
 /** The exam questions that Lamport clocks and vector clocks share. */
 
 import * as strings from '#strings/practice-logical-clocks.ts';
-import type { ClockValue } from '../../core/model/trace/logical-clock.ts';
-import { type ExamChange, type ExamKind, type ExamModel, exam } from '../../core/questions/exam.ts';
-import type { Rule } from '../../core/rules/rule.ts';
+import { type ClockValue, type ExamChange, type ExamKind, type ExamModel, exam, type Rule } from '../toolkit.ts';
 import { restartAction } from './exam-actions.ts';
 import type { ClockState } from './stamped-exam-model.ts';
 

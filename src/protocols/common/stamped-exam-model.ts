@@ -1,12 +1,18 @@
 /** Logical clocks as an exam tells them: each step is one event. */
 
 import * as strings from '#strings/practice-logical-clocks.ts';
-import type { ProcessId } from '../../core/model/scenario.ts';
-import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/model/trace/logical-clock.ts';
-import type { EventId } from '../../core/model/trace/trace-event.ts';
-import type { ExamAction, ExamModel, TakenStep } from '../../core/questions/exam.ts';
-import { vocabularyOf } from '../../core/sim/define.ts';
-import type { HeldRun } from '../../core/sim/engine/held-run.ts';
+import type {
+  ClockKind,
+  ClockValue,
+  EventId,
+  ExamAction,
+  ExamModel,
+  HeldRun,
+  ProcessId,
+  StampDetail,
+  TakenStep,
+} from '../toolkit.ts';
+import { clockText, vocabularyOf } from '../toolkit.ts';
 import { leadsTo, recentStamps, type StampedEvent, sentBy } from './stamped-events.ts';
 
 export interface ClockEvent<Value extends ClockValue> extends StampedEvent<Value> {

@@ -1,8 +1,6 @@
 /** Every stamped event so far, by process, held against the kernel's vector clocks: the true happened-before. */
-import { countWhile } from '../../core/base/count-while.ts';
-import { PersistentMap } from '../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../core/base/persistent-vector.ts';
-import type { EventId, Json, ProcessId, TraceEvent } from '../../core/sim/define.ts';
+import type { EventId, Json, ProcessId, TraceEvent } from '../toolkit.ts';
+import { countWhile, PersistentMap, PersistentVector } from '../toolkit.ts';
 
 export interface Stamped<Stamp extends Json> {
   readonly event: EventId;

@@ -1,10 +1,7 @@
 /** The practice questions that Lamport's clock and vector clocks share. */
 
 import * as strings from '#strings/practice-logical-clocks.ts';
-import { joined } from '../../core/base/words.ts';
-import type { ClockKind, ClockValue } from '../../core/model/trace/logical-clock.ts';
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
-import type { Rule } from '../../core/rules/rule.ts';
+import { type ClockKind, type ClockValue, decision, joined, type QuestionKind, type Rule } from '../toolkit.ts';
 import type { Talker } from './stamped-talk.ts';
 
 export interface Clock {

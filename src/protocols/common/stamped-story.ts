@@ -2,25 +2,21 @@
 
 import { say, type Words } from '#say';
 import * as strings from '#strings/common-logical-clocks.ts';
-import { abridged, joined } from '../../core/base/words.ts';
-import type { Fault } from '../../core/model/scenario.ts';
-import { type ClockValue, clockText } from '../../core/model/trace/logical-clock.ts';
-import {
-  type AtEvent,
-  type EndedRun,
-  eventsOfKind,
-  harmMeasure,
-  narration,
-  type Occasion,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunResult,
-  type Telling,
-  type Trace,
-  type Work,
-  type World,
-} from '../../core/sim/define.ts';
-import { strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
+import type {
+  AtEvent,
+  ClockValue,
+  EndedRun,
+  Fault,
+  Occasion,
+  OutcomeTelling,
+  ProcessId,
+  RunResult,
+  Telling,
+  Trace,
+  Work,
+  World,
+} from '../toolkit.ts';
+import { abridged, clockText, eventsOfKind, harmMeasure, joined, narration, strokeWords } from '../toolkit.ts';
 import {
   carriedBy,
   lastStampOf,

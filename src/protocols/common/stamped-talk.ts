@@ -5,35 +5,42 @@
 
 import * as strings from '#strings/common-logical-clocks.ts';
 import * as why from '#strings/why.ts';
-import { fail, ok } from '../../core/base/result.ts';
-import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/model/trace/logical-clock.ts';
-import { formatMicros, readDuration } from '../../core/scenario/units.ts';
-import { sendWithDelay } from '../../core/sim/define/effects.ts';
-import type { Kind } from '../../core/sim/define/kind.ts';
-import type { Send } from '../../core/sim/define/messages.ts';
+import type {
+  ClockKind,
+  ClockValue,
+  EventsOf,
+  Kind,
+  Micros,
+  OptionsOf,
+  ProcessId,
+  ProcessInput,
+  Prompt,
+  ProtocolDefinition,
+  ProtocolSpec,
+  Range,
+  Reaction,
+  SendEffect,
+  StampDetail,
+} from '../toolkit.ts';
 import {
+  clockText,
   defineOptions,
   defineProtocol,
   drawWithin,
-  type EventsOf,
+  fail,
+  formatMicros,
   kind,
-  type Micros,
   MS,
   message,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-  type Prompt,
-  type ProtocolDefinition,
-  type ProtocolSpec,
-  type Range,
-  type Reaction,
+  ok,
+  readDuration,
   reducer,
+  sendWithDelay,
   startTimer,
   step,
+  strokeWords,
   vocabularyOf,
-} from '../../core/sim/define.ts';
-import { strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
+} from '../toolkit.ts';
 import { recentStamps } from './stamped-events.ts';
 import { measures, work } from './stamped-story.ts';
 
@@ -203,7 +210,7 @@ type TalkerEvent<Value extends ClockValue> =
   | { readonly type: 'tell'; readonly to: ProcessId; readonly delay?: Micros }
   | EventsOf<Messages<Value>>;
 
-function talker<Value extends ClockValue>(clock: ClockRules<Value>, send: Send<Messages<Value>>) {
+function talker<Value extends ClockValue>(clock: ClockRules<Value>, send: SendEffect<Messages<Value>>) {
   type State = Talker<Value>;
   type Next = Reaction<State>;
 

@@ -1,14 +1,7 @@
 /** Why faults leave the timestamps of a logical clock right, and when a lost disk may not. */
 import type { Words } from '#say';
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  reasonTable,
-  type Tolerance,
-} from '../../core/sim/define.ts';
+import type { EventId, ProcessId, Risk, RunSoFar, Tolerance } from '../toolkit.ts';
+import { eventsOfKind, reasonTable } from '../toolkit.ts';
 import { hasWipe } from './has-wipe.ts';
 
 interface StampReasons {

@@ -1,5 +1,4 @@
-import type { Job, ProcessId, Trace, World } from '../../core/sim/define.ts';
-import { outagesOf } from '../../draw/scene/xy-chart/parts.ts';
+import { type Job, outagesOf, type ProcessId, type Trace, type World } from '../toolkit.ts';
 
 /** For processes that create their own work: the job that each cannot begin, because it is still down or paused. */
 export function stoppedJobs(world: World, trace: Trace, sources: readonly ProcessId[]): readonly Job[] {

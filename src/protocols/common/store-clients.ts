@@ -1,16 +1,8 @@
 /** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
 
 import { areSameWords, say, type Words } from '#say';
-import { joined } from '../../core/base/words.ts';
-import type { ProcessId } from '../../core/model/scenario.ts';
-import { operationText } from '../../core/model/trace/operation-text.ts';
-import type { Trace } from '../../core/model/trace/trace.ts';
-import type { OperationInput } from '../../core/model/trace/trace-event.ts';
-import { tellObstacles } from '../../core/sim/define/obstacles.ts';
-import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
-import type { Wait } from '../../core/sim/protocol/work.ts';
-import type { World } from '../../core/sim/world.ts';
-import { whyUnanswered } from '../../story/why/holdup.ts';
+import type { Occasion, OperationInput, ProcessId, Telling, Trace, Wait, World } from '../toolkit.ts';
+import { joined, operationText, tellObstacles, whyUnanswered } from '../toolkit.ts';
 import { clientIn } from './retries.ts';
 
 /** A client's open operation. */

@@ -1,11 +1,6 @@
 /** Work and measures that replicated data stores share. */
 import type { Words } from '#say';
-import { countWhile } from '../../core/base/count-while.ts';
-import type { ProcessId } from '../../core/model/scenario.ts';
-import type { Trace } from '../../core/model/trace/trace.ts';
-import type { Operation } from '../../core/model/trace/trace-event.ts';
-import type { Work } from '../../core/sim/protocol/work.ts';
-import type { World } from '../../core/sim/world.ts';
+import { countWhile, type Operation, type ProcessId, type Trace, type Work, type World } from '../toolkit.ts';
 
 export interface Outage {
   /** "Writes are blocked at the end." */

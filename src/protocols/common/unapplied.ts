@@ -1,15 +1,8 @@
 /** The clients' operations as work, where a write is done only if some replica has let it take effect. */
 import { neverApplied } from '#strings/common-cluster.ts';
 import { waitForOne } from '#strings/work.ts';
-import {
-  type Job,
-  type Operation,
-  operationWork,
-  type ProcessId,
-  type RunSoFar,
-  type Trace,
-  type Work,
-} from '../../core/sim/define.ts';
+import type { Job, Operation, ProcessId, RunSoFar, Trace, Work } from '../toolkit.ts';
+import { operationWork } from '../toolkit.ts';
 
 /** `applied` names requests as `C1/2`. */
 export function appliedWork(run: RunSoFar, applied: readonly string[]): readonly Work[] {

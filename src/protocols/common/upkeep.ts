@@ -1,15 +1,6 @@
 /** Work for protocols whose processes work by themselves, without clients’ requests. */
-import {
-  type EventId,
-  type Job,
-  type ProcessId,
-  type Trace,
-  type TrueTime,
-  tellObstacles,
-  type Work,
-  type World,
-  withStatus,
-} from '../../core/sim/define.ts';
+import type { EventId, Job, ProcessId, Trace, TrueTime, Work, World } from '../toolkit.ts';
+import { tellObstacles, withStatus } from '../toolkit.ts';
 
 /** A system that survives the loss of any of `among` is out of service once none of them runs. */
 export function runningWork(world: World, among: readonly ProcessId[], outage: string): Work {

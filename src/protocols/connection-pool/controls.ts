@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of connection pools. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [{ title: 'Delay a response', fault: 'delay first Response by=270ms' }],

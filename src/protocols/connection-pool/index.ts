@@ -1,6 +1,6 @@
 /** A client's sockets: short connections leave them in TIME-WAIT, and a pool reuses them. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { client, portsIn } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { CLIENT, messages, SERVER, steps } from './algorithm/messages.ts';

@@ -1,10 +1,10 @@
-import { decision, fieldOf, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
+import { decision, fieldOf, type PracticeSetting, type QuestionKind } from '../toolkit.ts';
 import { ballotText } from './algorithm/ballot.ts';
 import type { Of, Proposal } from './algorithm/messages.ts';
 import { adoptsValue, keepsReport, type Proposer } from './algorithm/proposer.ts';
 
 /** Proposers compete over a lossy network. */
-export function setting(acceptors: string, initial = ''): Setting {
+export function setting(acceptors: string, initial = ''): PracticeSetting {
   return {
     text: `consensus processes=P1,P2,P3,${acceptors} clients=3 duration=600ms
       network delay=5..50ms loss=20% duplicate=15%

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of Paxos. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 import { those } from './algorithm/cast.ts';
 
 const COLOURS = ['red', 'blue', 'green', 'gold', 'pink', 'grey'];

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of consistent hashing. */
-import type { Controls, Press, ProcessId } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press, ProcessId } from '../toolkit.ts';
 import { isController, serversOf } from './algorithm/options.ts';
 
 export const controls = (): Controls => ({

@@ -1,6 +1,6 @@
 /** A key-value store that is partitioned by hash, on a ring or mod n, and whose keys move while clients go on. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { controller, prompts } from './algorithm/controller.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of CRDTs. The actions are the operations of the type that the run uses. */
-import { type ControlAction, type Controls, type Press, type Scenario, stateOf } from '../../core/sim/define.ts';
+import { type ControlAction, type Controls, type Press, type Scenario, stateOf } from '../toolkit.ts';
 import { replica } from './algorithm/replica.ts';
 import { elementsOf } from './algorithm/types/or-set.ts';
 import { textValue } from './algorithm/types/text.ts';

@@ -1,9 +1,9 @@
 /** Practice questions on CRDTs. */
-import { decision, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
+import { decision, type PracticeSetting, type QuestionKind } from '../toolkit.ts';
 import { mayApply } from './algorithm/replica.ts';
 import { mergedCounts } from './algorithm/types/counter.ts';
 
-function counting(replication: string): Setting {
+function counting(replication: string): PracticeSetting {
   const counts = [1, 2, 3].map((client) => `@${client}0ms..400ms every=${client + 6}0ms C${client} increment`);
   const setup = `crdt processes=3 clients=3 duration=480ms\nnetwork delay=5..70ms\nset replication=${replication}`;
   return { text: [setup, ...counts].join('\n') };

@@ -1,7 +1,6 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns, retryingClient } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
 import { options, ownOperations, SHAPIRO } from './algorithm/options.ts';

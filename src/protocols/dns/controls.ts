@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of DNS. */
-import type { Controls, Press, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Press, Scenario } from '../toolkit.ts';
 import { AUTHORITY } from './algorithm/cast.ts';
 
 export const controls = (scenario: Scenario): Controls => ({

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of clock drift and skew. */
-import type { Controls, Scenario, Setting } from '../../core/sim/define.ts';
+
 import { pressedNode } from '../common/pressed-process.ts';
+import type { Controls, Scenario, Setting } from '../toolkit.ts';
 
 const DRIFT = { from: -9000, to: 9000, step: 500 };
 

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of dotted version vectors. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 
 export function controls({ clients }: Scenario): Controls {
   // Two writers that do not read each other's values make siblings.

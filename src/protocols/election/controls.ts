@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of elections. */
-import { type Controls, type Press, withStatus } from '../../core/sim/define.ts';
+import { type Controls, type Press, withStatus } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [

@@ -1,8 +1,6 @@
 /** Leader election by rank: the Bully algorithm and the ring of Chang and Roberts. */
 
-import { fail } from '../../core/base/result.ts';
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, fail, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';

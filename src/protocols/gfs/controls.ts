@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of GFS. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+import type { Controls, Press } from '../toolkit.ts';
 import { isMaster } from './algorithm/options.ts';
 
 const RECORDS = ['milk', 'eggs', 'tea', 'rice', 'salt', 'jam', 'oil'];

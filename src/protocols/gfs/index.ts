@@ -1,6 +1,6 @@
 /** Record append on one chunk of the Google File System. */
 
-import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, operationText, readRuns } from '../toolkit.ts';
 import { NO_REPLICA } from './algorithm/chunk.ts';
 import { type Chunkserver, chunkserver } from './algorithm/chunkserver.ts';
 import { client } from './algorithm/client.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of gossip. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 
 export const controls = ({ options }: Scenario): Controls => ({
   actions: [

@@ -1,6 +1,6 @@
 /** Epidemic dissemination of one rumor: by push, by pull, or by both. */
 
-import { defineProtocol, kind, type ProtocolDefinition, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, type ProtocolDefinition, readRuns } from '../toolkit.ts';
 import { listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { knows, node } from './algorithm/node.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of head-of-line blocking. */
-import type { Controls, Press, Scenario, Setting } from '../../core/sim/define.ts';
+import type { Controls, Press, Scenario, Setting } from '../toolkit.ts';
 
 const VERSIONS = { http1: 'HTTP/1.1', http2: 'HTTP/2', http3: 'HTTP/3' };
 

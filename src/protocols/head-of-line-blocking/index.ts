@@ -1,7 +1,6 @@
 /** HTTP/1.1, HTTP/2 and HTTP/3 load one page: what is delivered in order decides who waits for a lost packet. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { browser } from './algorithm/browser.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of isolation levels. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+import type { Controls, Press } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [

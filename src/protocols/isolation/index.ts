@@ -1,6 +1,6 @@
 /** Transactions on one database under a chosen isolation level. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { locksOf } from './algorithm/locks.ts';

@@ -1,7 +1,6 @@
 /** One partition of Apache Kafka: a leader, followers that fetch from it, and a controller that says who is in sync. */
 
-import { logField } from '../../core/sim/define/facts.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, logField, readRuns } from '../toolkit.ts';
 import { broker } from './algorithm/broker.ts';
 import { client } from './algorithm/client.ts';
 import { controller } from './algorithm/controller.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figures of leases and of fencing tokens. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 
 export const leaseControls = (): Controls => ({
   actions: [

@@ -1,16 +1,8 @@
 /** What `lease` and `fencing` have in common: the same processes, watched for different claims. */
 
-import { timeText } from '../../core/base/words.ts';
-import {
-  defineProtocol,
-  type Json,
-  kind,
-  type ProtocolDefinition,
-  type ProtocolSpec,
-  readFields,
-  wholeNumber,
-} from '../../core/sim/define.ts';
 import { peerRoles, raftOf } from '../raft/algorithm/embedded.ts';
+import type { Json, ProtocolDefinition, ProtocolSpec } from '../toolkit.ts';
+import { defineProtocol, kind, readFields, timeText, wholeNumber } from '../toolkit.ts';
 import { checkCast, namedCast, partOf } from './algorithm/cast.ts';
 import { stableGroup } from './algorithm/group.ts';
 import { holderMachine } from './algorithm/holder.ts';

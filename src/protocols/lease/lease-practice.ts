@@ -1,9 +1,8 @@
-import { msText } from '../../core/base/words.ts';
-import { decision, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
+import { decision, msText, type PracticeSetting, type QuestionKind } from '../toolkit.ts';
 import { leaseEnd } from './algorithm/holder.ts';
 
 /** All times are whole ms, so that the sums are easy. */
-export function leaseSettings(protocol: string): readonly Setting[] {
+export function leaseSettings(protocol: string): readonly PracticeSetting[] {
   return [400, 500, 600].map((ttl, place) => ({
     text: `${protocol} processes=K1,S1,S2,S3,R1 duration=3s
       network delay=${20 + 5 * place}ms

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of links. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 import * as strings from './strings.ts';
 
 const PERCENT = { from: 0, to: 60, step: 5 };

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of load balancers. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+import type { Controls, Press } from '../toolkit.ts';
 import { serversOf } from './algorithm/cast.ts';
 
 export const controls = (): Controls => ({

@@ -1,6 +1,6 @@
 /** A load balancer with a circuit breaker for each server. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { balancer } from './algorithm/balancer.ts';
 import { cast, names } from './algorithm/cast.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of last write wins. */
-import { type Controls, MS, type Scenario } from '../../core/sim/define.ts';
+import { type Controls, MS, type Scenario } from '../toolkit.ts';
 
 export function controls({ processes }: Scenario): Controls {
   const replica = processes.at(-1) ?? '';

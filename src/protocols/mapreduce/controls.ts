@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of MapReduce. */
-import type { Controls, Press, Scenario } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press, Scenario } from '../toolkit.ts';
 import { isWorker, MASTER } from './algorithm/options.ts';
 
 export function controls({ processes }: Scenario): Controls {

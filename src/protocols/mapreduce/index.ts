@@ -1,7 +1,6 @@
 /** MapReduce: a job of many small tasks, each of which can simply run again. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { contentOf, fileSystem } from './algorithm/file-system.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { master, runnersOf } from './algorithm/master.ts';

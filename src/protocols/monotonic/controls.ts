@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of the two kinds of clock. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 
 export const controls = ({ processes: [, worker = ''] }: Scenario): Controls => ({
   actions: [

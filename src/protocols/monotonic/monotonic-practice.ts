@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { correctionOf } from './algorithm/process.ts';
 
 const settings = [-300, -120, 80, 250].flatMap((skew) =>

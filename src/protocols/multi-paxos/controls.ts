@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of Multi-Paxos. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [

@@ -1,9 +1,8 @@
 /** Multi-Paxos: one instance of Paxos for each slot of a log, and a stable leader that runs phase 1 once for all. */
 
-import { present } from '../../core/base/assert.ts';
-import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { ballotText } from '../consensus/algorithm/ballot.ts';
 import { stateText } from '../smr/algorithm/state-machine.ts';
+import { defineProtocol, kind, nextServer, type ProcessId, present, readRuns, retryingClient } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of mutual exclusion. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 
 const ASK = { fault: ask, title: 'Ask to enter' };
 

@@ -1,7 +1,6 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns, wholeNumber } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of Nakamoto consensus. */
-import { type Controls, MS, type Press, type ProcessId, type Scenario, type Setting } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Press, type ProcessId, type Scenario, type Setting } from '../toolkit.ts';
 import { isMiner, SHOP } from './algorithm/cast.ts';
 
 const SHARES = [10, 30, 45, 60];

@@ -1,7 +1,6 @@
 /** Nakamoto consensus: proof of work picks who adds a block, and the longest chain wins. */
 
-import type { Facts } from '../../core/sim/define/facts.ts';
-import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, type Facts, kind, type ProcessId, type Prompt, readRuns } from '../toolkit.ts';
 import { cast, isMiner, names, SHOP } from './algorithm/cast.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { type Mined, messages, steps } from './algorithm/messages.ts';

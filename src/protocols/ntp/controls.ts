@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of NTP. */
-import { type Controls, MS, type Scenario } from '../../core/sim/define.ts';
+import { type Controls, MS, type Scenario } from '../toolkit.ts';
 
 export function controls({ processes }: Scenario): Controls {
   // The servers come first.

@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { delayOf, offsetOf } from './algorithm/state.ts';
 
 /** Fixed delays keep the timestamps whole milliseconds. */

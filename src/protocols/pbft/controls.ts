@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of PBFT. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 
 /** A liar shows only while there is something to vote on. */
 const WRITE = { request: 'write' };

@@ -1,7 +1,7 @@
 /** Practical Byzantine Fault Tolerance: a replicated state machine of 3f + 1 replicas, of which f may lie. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { stateText } from '../smr/algorithm/state-machine.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { behaviours, lie } from './algorithm/lies.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** Practice questions, with four to seven replicas. */
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { quorumSize } from './algorithm/quorums.ts';
 
 export const settings = [4, 5, 6, 7].map((replicas) => ({

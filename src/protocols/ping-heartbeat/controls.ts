@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of pings and heartbeats. */
-import { type Controls, MS } from '../../core/sim/define.ts';
+
 import { pressedNode } from '../common/pressed-process.ts';
+import { type Controls, MS } from '../toolkit.ts';
 import * as strings from './strings.ts';
 
 export const controls = (): Controls => ({

@@ -1,6 +1,6 @@
 /** What the detectors say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 import { say, type Words } from '#say';
-import { listOf } from '../../core/base/words.ts';
+import { listOf } from '../toolkit.ts';
 
 export const heartbeat = 'heartbeat';
 export const suspected = 'suspects';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of primary and backups. */
-import { type Controls, MS } from '../../core/sim/define.ts';
+import { type Controls, MS } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [

@@ -1,7 +1,6 @@
 /** Primary-backup replication: one server takes the writes and ships its log, and a monitor replaces it when it fails. */
 
-import { logField } from '../../core/sim/define/facts.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, logField, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { keepsEpoch, monitor, monitorStorage } from './algorithm/failover.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of process models. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 import * as strings from './strings.ts';
 
 export const controls = ({ processes: [server], model }: Scenario): Controls => ({

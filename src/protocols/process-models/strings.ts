@@ -1,6 +1,6 @@
 /** What the process models say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 import { say, type Words } from '#say';
-import { count as counted } from '../../core/base/words.ts';
+import { count as counted } from '../toolkit.ts';
 
 export const addOne = 'add 1';
 export const countIs = (count: number) => `count is ${count}`;

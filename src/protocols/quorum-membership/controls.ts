@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of quorum membership. */
-import { type Controls, MS, type Press, type ProcessId } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Press, type ProcessId } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: [

@@ -1,7 +1,6 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readFields, readRuns, wholeNumber } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/machine.ts';
 import { type Member, messages, steps } from './algorithm/messages.ts';

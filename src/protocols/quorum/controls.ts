@@ -1,6 +1,5 @@
 /** The actions and settings beside the figure of quorums. */
-import type { Request } from '../../core/model/scenario.ts';
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Request, Scenario } from '../toolkit.ts';
 
 const SIZES = { from: 1, to: 7, step: 1 };
 

@@ -1,7 +1,6 @@
 /** Leaderless replication with read and write quorums: ABD's write-back, and the repairs of Amazon's Dynamo. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, judgedBeforeFaults, kind, operationText, readRuns } from '../toolkit.ts';
 import { client, clientStorage } from './algorithm/client.ts';
 import { entryText } from './algorithm/entry.ts';
 import { checkVersions, earlierWrites, impliedStorage, initialReplica } from './algorithm/initial.ts';

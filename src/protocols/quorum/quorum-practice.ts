@@ -1,10 +1,10 @@
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
+import { decision, fieldOf, type Given, type PracticeSetting, type QuestionKind } from '../toolkit.ts';
 import { type Client, nextVersion, prefersAnswer, writesBack } from './algorithm/client.ts';
 import type { Entry } from './algorithm/entry.ts';
 import type { Of } from './algorithm/messages.ts';
 
 /** Three clients write at nearly the same time, and slow messages leave the replicas with different values. */
-function setting(servers: number, options: string): Setting {
+function setting(servers: number, options: string): PracticeSetting {
   return {
     text: `quorum processes=${servers} clients=3 duration=900ms
       network delay=5..110ms loss=10% duplicate=15%
@@ -29,7 +29,7 @@ const histories = [
   '@0s C1 write x=1\n@200ms C1 write x=2\n@150ms C2 read x\n@350ms C2 read x\n@250ms C3 read x',
   '@0s C1 write x=1\n@50ms C2 read x\n@250ms C2 write x=2\n@150ms C3 read x\n@350ms C1 read x',
 ].map(
-  (operations): Setting => ({
+  (operations): PracticeSetting => ({
     text: `quorum clients=3 duration=800ms
       network delay=5..90ms loss=25%
       set R=1 W=1 requestTimeout=150ms

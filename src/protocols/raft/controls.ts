@@ -1,5 +1,5 @@
 /** The actions and settings beside Raft's figure. */
-import type { Controls } from '../../core/sim/protocol/controls.ts';
+import type { Controls } from '../toolkit.ts';
 import * as strings from './strings.ts';
 
 export const controls = (): Controls => ({

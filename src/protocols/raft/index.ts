@@ -1,9 +1,6 @@
 /** Raft (Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”, extended version, 2014). */
 
-import { fail, ok } from '../../core/base/result.ts';
-import { defineProtocol } from '../../core/sim/define/define-protocol.ts';
-import { kind } from '../../core/sim/define/kind.ts';
-import { readRuns } from '../../core/sim/define/runs.ts';
+import { defineProtocol, fail, kind, ok, readRuns } from '../toolkit.ts';
 import { adminOffers, extensionsIn, ownOperations } from './algorithm/admin.ts';
 import { raftClient } from './algorithm/client.ts';
 import { extensionFlaws, extensionListing } from './algorithm/extension-listing.ts';

@@ -1,12 +1,5 @@
-import { joined } from '../../core/base/words.ts';
-import {
-  decision,
-  fieldOf,
-  type Given,
-  type QuestionKind,
-  type Setting,
-  type Situation,
-} from '../../core/questions/practice.ts';
+import type { Given, PracticeSetting, PracticeSituation, QuestionKind } from '../toolkit.ts';
+import { decision, fieldOf, joined } from '../toolkit.ts';
 import { isCurrentCandidate, isCurrentLeader, isFreeToVote, isUpToDate } from './algorithm/election.ts';
 import { termsOf } from './algorithm/log.ts';
 import type { Of } from './algorithm/messages.ts';
@@ -51,7 +44,7 @@ const STARTS = [
 
 /** Quick elections and few heartbeats give many terms in few events. With small batches, entries arrive in parts. */
 export const settings = STARTS.map(
-  (servers): Setting => ({
+  (servers): PracticeSetting => ({
     text: `raft processes=${servers.length} clients=2 duration=900ms
       network delay=5..40ms duplicate=10%
       set electionTimeout=100..160ms heartbeat=70ms batch=2 requestTimeout=100ms
@@ -65,7 +58,7 @@ export const settings = STARTS.map(
 export function isStale({
   before,
   event,
-}: Situation<RaftContext, { readonly payload: { readonly term: number } }>): boolean {
+}: PracticeSituation<RaftContext, { readonly payload: { readonly term: number } }>): boolean {
   return event.payload.term < before.term;
 }
 

@@ -1,5 +1,5 @@
 /** What an embedded group needs beyond `embedded.ts` if it uses PreVote and CheckQuorum, or reads at followers. */
-import type { WithReading } from '../../core/sim/define.ts';
+import type { WithReading } from '../toolkit.ts';
 import { messages, type Of, steps } from './algorithm/messages.ts';
 
 export { knowsWhatIsCommitted } from './algorithm/reads.ts';

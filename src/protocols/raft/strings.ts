@@ -1,6 +1,6 @@
 /** What Raft says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in its definition. */
 import { say, type Words } from '#say';
-import { listOf } from '../../core/base/words.ts';
+import { listOf } from '../toolkit.ts';
 
 export const readsCaption =
   'A read that asks a majority costs one more round trip. Answering at once is faster, but needs a lease to be safe from old values.';

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of the retry storm. */
-import { type Controls, MS, type Scenario } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import { type Controls, MS, type Scenario } from '../toolkit.ts';
 import { isPort } from './algorithm/options.ts';
 
 export const controls = ({ processes }: Scenario): Controls => ({

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of routing. */
-import { type Controls, type Press, type Scenario, stateIn } from '../../core/sim/define.ts';
+import { type Controls, type Press, type Scenario, stateIn } from '../toolkit.ts';
 import { router } from './algorithm/router.ts';
 import { destinationOf } from './algorithm/state.ts';
 

@@ -1,6 +1,6 @@
 /** Routing tables from distance vectors, as in RIP, or from path vectors, as in BGP. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';

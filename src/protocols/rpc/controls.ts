@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of calls and messages. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 import { isBroker } from './algorithm/cast.ts';
 import * as strings from './strings.ts';
 

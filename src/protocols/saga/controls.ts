@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of sagas. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 import { PAYMENTS } from './algorithm/options.ts';
 
 export const controls = (): Controls => ({

@@ -1,6 +1,6 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
 
-import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, retryingClient } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
 import { ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './algorithm/options.ts';

@@ -1,6 +1,6 @@
 /** A small example of the optional parts (docs/dev/protocol-parts.md). Each process pings the next one in a ring and counts the rounds. */
 
-import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, wholeNumber } from '../toolkit.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';

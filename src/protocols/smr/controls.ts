@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of state machine replication. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedNode } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 import * as strings from './strings.ts';
 
 /** Capitals stand out among the letters that the runs append. */

@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of snapshots. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+
 import { pressedProcess } from '../common/pressed-process.ts';
+import type { Controls, Press } from '../toolkit.ts';
 
 const SNAPSHOT = {
   fault: (press: Press) => `trigger ${pressedProcess(press, press.scenario.processes)} timer=snapshot`,

@@ -1,8 +1,7 @@
 /** The snapshot algorithm of Chandy and Lamport, over accounts that pay each other. */
 
-import { fail, ok } from '../../core/base/result.ts';
-import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
+import { defineProtocol, fail, kind, ok, type ProcessId, type Prompt, readRuns } from '../toolkit.ts';
 import { account } from './algorithm/account.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './algorithm/messages.ts';

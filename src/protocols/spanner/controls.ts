@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of Spanner. */
-import type { Controls } from '../../core/sim/define.ts';
+import type { Controls } from '../toolkit.ts';
 
 const TRANSFER = { title: 'Transfer $30', request: 'transfer from=Alice amount=30' };
 

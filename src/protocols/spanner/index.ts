@@ -1,7 +1,7 @@
 /** Spanner: two-phase commit between replicated groups, and reads at a timestamp that need no locks. */
 
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { isInCharge, peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
+import { defineProtocol, kind, readRuns } from '../toolkit.ts';
 import { cast, dollars, names } from './algorithm/accounts.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';

@@ -1,6 +1,6 @@
 /** SWIM: group membership by random probes, with suspicions that a node can refute. */
 
-import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, wholeNumber } from '../toolkit.ts';
 import { entryOf, hasLeft, type Member, othersWith } from './algorithm/list.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { impliedStorage, member, memberStorage } from './algorithm/member.ts';

@@ -1,5 +1,5 @@
 /** Practice questions on SWIM. */
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { updateWins } from './algorithm/list.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** The actions and settings beside the figures of TCP's four topics. */
-import type { ControlAction, Controls, Scenario } from '../../core/sim/define.ts';
+import type { ControlAction, Controls, Scenario } from '../toolkit.ts';
 
 const LOSE_SEGMENT: ControlAction = { title: 'Lose a segment', fault: 'drop first Data' };
 const LOSE_ALL: ControlAction = { title: 'Lose all data for 0.5 s', fault: 'drop Data for=500ms' };

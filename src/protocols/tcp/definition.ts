@@ -1,13 +1,5 @@
-import {
-  defineProtocol,
-  draw,
-  type HonestMessage,
-  type Json,
-  kind,
-  type ProtocolDefinition,
-  type ProtocolSpec,
-  type Tone,
-} from '../../core/sim/define.ts';
+import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec, Tone } from '../toolkit.ts';
+import { defineProtocol, draw, kind } from '../toolkit.ts';
 import { tcpProcess } from './algorithm/machine.ts';
 import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';

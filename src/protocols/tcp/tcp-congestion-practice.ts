@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { lossThreshold, slowStartWindow } from './algorithm/congestion.ts';
 
 const settings = [10, 20].map((mss) => ({

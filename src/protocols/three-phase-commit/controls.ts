@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of three-phase commit. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 import { crashCoordinator, isCoordinator, lastVote } from '../two-phase-commit/shared.ts';
 
 export function controls(scenario: Scenario): Controls {

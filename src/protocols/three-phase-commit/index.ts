@@ -1,8 +1,6 @@
 /** Three-phase commit: two-phase commit with one more round, so that the participants can finish on their own. */
 
-import { own } from '../../core/base/own.ts';
-import { ok } from '../../core/base/result.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, ok, own, readRuns } from '../toolkit.ts';
 import {
   cast,
   client,

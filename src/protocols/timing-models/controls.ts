@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of timing models. */
-import { type Controls, MS, type Scenario } from '../../core/sim/define.ts';
+import { type Controls, MS, type Scenario } from '../toolkit.ts';
 
 const SETTLING = { timing: 'partially-synchronous', gst: 2000 * MS } as const;
 

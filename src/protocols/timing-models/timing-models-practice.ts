@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../toolkit.ts';
 import { timeoutLength } from './algorithm/process.ts';
 
 export const kinds: readonly QuestionKind[] = [

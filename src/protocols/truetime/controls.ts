@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of TrueTime. */
-import { type Controls, MS, type Scenario } from '../../core/sim/define.ts';
+import { type Controls, MS, type Scenario } from '../toolkit.ts';
 
 export const controls = ({ processes: [first = ''], clients: [client = ''], workload }: Scenario): Controls => ({
   // One client sends both, so the second write begins after the first has ended.

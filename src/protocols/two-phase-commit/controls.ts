@@ -1,7 +1,5 @@
 /** The actions and settings beside the figure of two-phase commit. */
-import { ordinal } from '../../core/base/words.ts';
-import { withStatus } from '../../core/sim/define/obstacles.ts';
-import type { ControlAction, Controls, Scenario, Setting } from '../../core/sim/define.ts';
+import { type ControlAction, type Controls, ordinal, type Scenario, type Setting, withStatus } from '../toolkit.ts';
 import { isCoordinator } from './algorithm/options.ts';
 
 const WRITE = { request: 'write' };

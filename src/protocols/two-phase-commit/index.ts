@@ -1,7 +1,6 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
 
-import { own } from '../../core/base/own.ts';
-import { defineProtocol, fewest, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, fewest, kind, own, readRuns } from '../toolkit.ts';
 import { cast, client, names } from './algorithm/cast.ts';
 import { coordinator, coordinatorStorage, keepsCommit } from './algorithm/coordinator.ts';
 import { impliedStorage, initialCoordinator, initialDatabase, whyImpossibleStart } from './algorithm/initial.ts';

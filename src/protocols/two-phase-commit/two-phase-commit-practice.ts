@@ -1,9 +1,9 @@
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
+import { decision, fieldOf, type Given, type PracticeSetting, type QuestionKind } from '../toolkit.ts';
 import { type Coordinator, coordinatorAnswer } from './algorithm/coordinator.ts';
 import type { Of } from './algorithm/messages.ts';
 import { hasEnoughVotes, voteAborts, voteCounts } from './algorithm/voting.ts';
 
-function settingsWith(operations: string): readonly Setting[] {
+function settingsWith(operations: string): readonly PracticeSetting[] {
   return ['processes=3', 'processes=4', 'processes=5', 'processes=4\nset S3 vote=no'].map((cast) => ({
     text: `two-phase-commit duration=1.2s ${cast}\nnetwork delay=10..60ms loss=8% duplicate=15%\n${operations}`,
     faults: ['crash', 'slow'],

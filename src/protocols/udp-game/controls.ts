@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of the game over UDP. */
-import type { Controls, Scenario } from '../../core/sim/define.ts';
+import type { Controls, Scenario } from '../toolkit.ts';
 import { isPlayer } from './algorithm/messages.ts';
 
 export function controls({ processes }: Scenario): Controls {

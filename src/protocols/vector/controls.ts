@@ -1,6 +1,7 @@
 /** The actions and settings beside the figure of vector clocks. */
-import { type Controls, MS } from '../../core/sim/define.ts';
+
 import { stampedActions } from '../common/stamped-actions.ts';
+import { type Controls, MS } from '../toolkit.ts';
 
 export const controls = (): Controls => ({
   actions: stampedActions(),

@@ -1,5 +1,5 @@
-import type { QuestionKind } from '../../core/questions/practice.ts';
 import { type Clock, clockQuestions } from '../common/stamped-practice-kinds.ts';
+import type { QuestionKind } from '../toolkit.ts';
 import { onReceive } from './algorithm/clock.ts';
 import { vectorNote } from './practice-strings.ts';
 

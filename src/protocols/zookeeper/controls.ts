@@ -1,5 +1,5 @@
 /** The actions and settings beside the figure of ZooKeeper. */
-import { type Controls, MS, type Press } from '../../core/sim/define.ts';
+import { type Controls, MS, type Press } from '../toolkit.ts';
 
 const ASK = { request: lock, title: 'Ask for the lock' };
 

@@ -1,8 +1,7 @@
 /** ZooKeeper: sessions, ephemeral nodes and watches, and the lock that clients build from them. */
 
-import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
+import { defineProtocol, judgedBeforeFaults, kind, readRuns } from '../toolkit.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';

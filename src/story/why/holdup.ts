@@ -5,7 +5,7 @@ import { joined } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
-import type { RunSoFar } from '../../core/sim/define.ts';
+import type { RunSoFar } from '../../core/sim/protocol/presentation.ts';
 import type { Occasion } from '../../core/sim/protocol/telling.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 import { changesOf, type Past, type Setback, stopOf } from './setback.ts';

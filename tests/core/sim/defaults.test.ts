@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describe } from '../../../src/core/sim/define/kind.ts';
-import { vocabularyOf } from '../../../src/core/sim/define.ts';
+import { vocabularyOf } from '../../../src/protocols/toolkit.ts';
 
 it('a step without a detail has an empty one', () => {
   const { step } = vocabularyOf({}, { done: (who) => `${who} is done` });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { optionDefinitions } from '../../../src/core/sim/define/options.ts';
-import { chart, type Reaction, reducer, step } from '../../../src/core/sim/define.ts';
 import { start, transition } from '../../../src/core/sim/statechart/actor.ts';
+import { chart, type Reaction, reducer, step } from '../../../src/protocols/toolkit.ts';
 
 type Counter = { readonly count: number; readonly limit: number };
 type Add = { readonly type: 'Add'; readonly by: number };

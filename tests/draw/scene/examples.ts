@@ -1,9 +1,9 @@
 /** Scenes for the layouts that no protocol of the gallery has yet, over runs of Raft. */
 
-import { type ProtocolDefinition, type RunSoFar, stateOf, type World } from '../../../src/core/sim/define.ts';
 import { cardsOf, clientCard, type Scene } from '../../../src/draw/scene/parts.ts';
 import { raftProcess } from '../../../src/protocols/raft/algorithm/machine.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
+import { type ProtocolDefinition, type RunSoFar, stateOf, type World } from '../../../src/protocols/toolkit.ts';
 
 const withScene = (scene: (world: World, run: RunSoFar) => Scene): ProtocolDefinition => ({ ...raft, scene });
 

@@ -1,12 +1,12 @@
 /** The claims in random storms, and the numbers of the paper. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { describe, expect, it } from 'vitest';
-import { stateIn } from '../../../src/core/sim/define.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { ownerOf } from '../../../src/protocols/chord/algorithm/identifiers.ts';
 import { node } from '../../../src/protocols/chord/algorithm/node.ts';
 import { membersAmong, ringDefect } from '../../../src/protocols/chord/claims/ring.ts';
+import { stateIn } from '../../../src/protocols/toolkit.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, stepsBy } from '../../support/run-queries.ts';

@@ -1,11 +1,11 @@
 /** The claims in random storms, and the published numbers. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { describe, expect, it } from 'vitest';
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { HASHES, movesOf, ownerAmong, SIZE } from '../../../src/protocols/consistent-hashing/algorithm/placement.ts';
 import { server } from '../../../src/protocols/consistent-hashing/algorithm/server.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, stepsBy } from '../../support/run-queries.ts';

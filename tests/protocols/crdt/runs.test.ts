@@ -2,12 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { parseText } from '../../../src/core/scenario/text/text.ts';
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { replica } from '../../../src/protocols/crdt/algorithm/replica.ts';
 import { valuesOf } from '../../../src/protocols/crdt/algorithm/words.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

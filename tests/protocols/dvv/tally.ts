@@ -1,9 +1,9 @@
 /** What each encoding has got wrong up to a moment, counted as the run goes on. */
 
-import type { EventId, Scan, Trace } from '../../../src/core/sim/define.ts';
 import type { SchemeId } from '../../../src/protocols/dvv/algorithm/messages.ts';
 import { stepAt } from '../../../src/protocols/dvv/algorithm/messages.ts';
 import { type History, judge, noHistory } from '../../../src/protocols/dvv/claims/history.ts';
+import type { EventId, Scan, Trace } from '../../../src/protocols/toolkit.ts';
 
 export interface Tally {
   readonly history: History;

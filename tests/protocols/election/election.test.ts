@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { galleryTries } from '../../../src/app/tools/guide/tries.ts';
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { node } from '../../../src/protocols/election/algorithm/node.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, matches } from '../../support/run-queries.ts';

@@ -1,7 +1,7 @@
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { slotsOf } from '../../../src/protocols/gfs/algorithm/chunk.ts';
 import { chunkserver } from '../../../src/protocols/gfs/algorithm/chunkserver.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 
 export function replicasOf(run: Simulation) {
   return statesIn(chunkserver, worldAt(run, run.reached));

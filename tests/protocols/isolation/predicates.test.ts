@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parseText } from '../../../src/core/scenario/text/text.ts';
-import { draw } from '../../../src/core/sim/define.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { LEVELS } from '../../../src/protocols/isolation/algorithm/options.ts';
+import { draw } from '../../../src/protocols/toolkit.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { anomalyIn, runScript, transcriptOf } from './script.ts';

@@ -1,8 +1,8 @@
 import { resultText } from '../../../src/core/model/trace/operation-text.ts';
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { database } from '../../../src/protocols/isolation/algorithm/store.ts';
 import { latestAnomaly } from '../../../src/protocols/isolation/claims/anomalies.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { steps } from '../../support/run-queries.ts';
 

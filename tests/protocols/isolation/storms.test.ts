@@ -1,12 +1,12 @@
 /** Random transactions under random faults. To hunt: `LIGHTCONE_RUNS=1000 npx vitest run tests/protocols/isolation/storms`. */
 
 import { describe, expect, it } from 'vitest';
-import { draw, statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { LEVELS } from '../../../src/protocols/isolation/algorithm/options.ts';
 import type { Committed } from '../../../src/protocols/isolation/algorithm/state.ts';
 import { database } from '../../../src/protocols/isolation/algorithm/store.ts';
 import { anomalyAmong } from '../../../src/protocols/isolation/claims/anomalies.ts';
+import { draw, statesIn } from '../../../src/protocols/toolkit.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';

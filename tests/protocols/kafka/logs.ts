@@ -1,6 +1,6 @@
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { broker } from '../../../src/protocols/kafka/algorithm/broker.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 
 export function replicasOf(run: Simulation, at = run.scenario.duration) {
   return statesIn(broker, worldAt(run, at));

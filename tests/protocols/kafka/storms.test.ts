@@ -1,7 +1,7 @@
 /** Random faults with every setting. To hunt: `LIGHTCONE_RUNS=3000 npx vitest run tests/protocols/kafka/storms`. */
 
 import { expect, it } from 'vitest';
-import { draw } from '../../../src/core/sim/define.ts';
+import { draw } from '../../../src/protocols/toolkit.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';

@@ -1,9 +1,9 @@
 /** What the tests of Multi-Paxos read from a run. */
 
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { commandText } from '../../../src/protocols/multi-paxos/algorithm/messages.ts';
 import { server } from '../../../src/protocols/multi-paxos/algorithm/server.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 
 export function serversAtEnd(run: Simulation) {
   return statesIn(server, worldAt(run, run.scenario.duration));

@@ -1,10 +1,10 @@
 /** What the tests of primary-backup read from a run. Writes are given as `x=1`. */
 
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { entriesAfter } from '../../../src/protocols/primary-backup/algorithm/log.ts';
 import { pairText } from '../../../src/protocols/primary-backup/algorithm/messages.ts';
 import { server } from '../../../src/protocols/primary-backup/algorithm/server.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 
 function serversAtEnd(run: Simulation) {
   return statesIn(server, worldAt(run, run.scenario.duration));

@@ -1,7 +1,7 @@
 /** Payments as the trace has them: how often sent, when booked, when answered. */
 
-import type { Trace } from '../../../src/core/sim/define.ts';
 import { messageAt, stepAt } from '../../../src/protocols/rpc/algorithm/messages.ts';
+import type { Trace } from '../../../src/protocols/toolkit.ts';
 
 interface PaymentRecord {
   readonly sends: number[];

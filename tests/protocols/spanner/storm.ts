@@ -1,10 +1,10 @@
-import { statesIn } from '../../../src/core/sim/define.ts';
 import { passingWorld, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { wipedAt } from '../../../src/protocols/common/past-events.ts';
 import { isDownAtEnd } from '../../../src/protocols/common/recent-history.ts';
 import { newestIn } from '../../../src/protocols/spanner/algorithm/ledger.ts';
 import { stepsIn } from '../../../src/protocols/spanner/algorithm/messages.ts';
 import { server } from '../../../src/protocols/spanner/algorithm/server.ts';
+import { statesIn } from '../../../src/protocols/toolkit.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { dice } from '../../support/storm.ts';
 

@@ -1,5 +1,5 @@
 /** How a faulty server's answers differ from what it meant to say. */
-import type { HonestMessage, Json } from '../../../core/sim/define.ts';
+import type { HonestMessage, Json } from '../../toolkit.ts';
 import { flipBit } from './hamming.ts';
 import { checksumOf, messageOf, type Time } from './messages.ts';
 

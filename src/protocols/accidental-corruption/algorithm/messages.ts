@@ -1,7 +1,6 @@
 /** What a time server is asked and answers, with a checksum against accidents on the way. */
-import { count, listOf, timeText } from '../../../core/base/words.ts';
-import { Fnv64 } from '../../../core/model/trace/fnv.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import type { EventsOf, ProcessId, WithReading } from '../../toolkit.ts';
+import { count, Fnv64, listOf, message, timeText, vocabularyOf } from '../../toolkit.ts';
 import { checkBitsOf } from './hamming.ts';
 
 /** The server's time of day, µs. With a `code`, the checksum consists of its check bits. */

@@ -1,5 +1,5 @@
 /** The first process asks all others for the time and believes what survives three tests: checksum, range, majority. */
-import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { agree, type Offer } from './agree.ts';
 import { BLOCKS, blamedIn, diagnose, flipPosition, wordAt } from './hamming.ts';
 import {

@@ -1,6 +1,6 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
 
-import { broken, type Claim, type EventId, type ProcessId, type Step, situationAt } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, type ProcessId, type Step, situationAt } from '../../toolkit.ts';
 import { damageOf } from '../algorithm/lies.ts';
 import { checksumOf, messageOf, stepOf, steps, type Time, toldText } from '../algorithm/messages.ts';
 

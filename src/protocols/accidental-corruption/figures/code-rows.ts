@@ -1,5 +1,5 @@
 /** One block of the Hamming code: as it was sent, as it arrived, and after its correction. */
-import type { Cell, Row } from '../../../draw/scene/parts.ts';
+import type { Cell, Row } from '../../toolkit.ts';
 import { CHECKS, type Word, wordAt } from '../algorithm/hamming.ts';
 import { DAMAGED_BLOCK, damageOf } from '../algorithm/lies.ts';
 import { type Time, toldText } from '../algorithm/messages.ts';

@@ -1,7 +1,6 @@
 /** The servers and the times that they sent. Of the three tests only the one that catches an answer is shown. */
-import { roundedLength, timeText } from '../../../core/base/words.ts';
-import type { EventId, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, EventId, Group, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, roundedLength, timeText } from '../../toolkit.ts';
 import { accidents, damageOf, FLIPS } from '../algorithm/lies.ts';
 import { checksumOf, payloadAt, type Time, toldText } from '../algorithm/messages.ts';
 import { type Answer, lastRound, type Round, serversWith } from '../story/readings.ts';

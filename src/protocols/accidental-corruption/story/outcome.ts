@@ -1,7 +1,7 @@
 /** Whether the client learned the right time, and how many answers its checks caught. */
 import { say } from '#say';
-import { count, inMs } from '../../../core/base/words.ts';
-import type { EndedRun, Fault, OutcomeTelling, Risk, Scenario, World } from '../../../core/sim/define.ts';
+import type { EndedRun, Fault, OutcomeTelling, Risk, Scenario, World } from '../../toolkit.ts';
+import { count, inMs } from '../../toolkit.ts';
 import { damageOf } from '../algorithm/lies.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isOutOfBound, wrongTime } from '../claims/claims.ts';

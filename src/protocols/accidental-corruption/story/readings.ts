@@ -1,6 +1,5 @@
 /** The latest round: what each server sent, what arrived, and what the asker made of it. */
-import { present } from '../../../core/base/assert.ts';
-import type { ProcessId, Trace } from '../../../core/sim/define.ts';
+import { type ProcessId, present, type Trace } from '../../toolkit.ts';
 import { type Correction, payloadAt, type Reason, stepAt, type Time } from '../algorithm/messages.ts';
 
 export interface Answer {

@@ -1,8 +1,8 @@
 /** The sentence of the moment: what a server said, and which check it passed or failed. */
 
 import { say, type Words } from '#say';
-import { count, inMs, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import type { AtEvent, AtStep, Telling } from '../../toolkit.ts';
+import { count, inMs, listOf, narration, roundedLength, timeText } from '../../toolkit.ts';
 import { damageOf, FLIPS } from '../algorithm/lies.ts';
 import {
   type Accepted,

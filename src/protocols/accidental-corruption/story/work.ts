@@ -1,23 +1,9 @@
 /** The client is there to learn the time, round after round. */
 
 import { say, type Words } from '#say';
-import { count, timeText } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  eventsOfKind,
-  harmMeasure,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { retriedJobs, runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Measure, ProcessId, RunSoFar, Scenario, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, eventsOfKind, harmMeasure, stateIn, timeMeasure, timeText } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isIntact, isMajority, isPlausible, timeProcess } from '../algorithm/process.ts';
 import { isOutOfBound } from '../claims/claims.ts';

@@ -1,7 +1,5 @@
 /** The application above the broadcast: people who plan a lunch. */
-import { present } from '../../../core/base/assert.ts';
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { Prompt } from '../../../core/sim/define.ts';
+import { fail, ok, type Prompt, present, type Result } from '../../toolkit.ts';
 import type { Line } from './messages.ts';
 
 const QUESTIONS: readonly Line[] = [

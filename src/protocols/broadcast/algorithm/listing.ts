@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { causalTurn, fifoTurn, ignoresCopy, ignoresLocalStep, relays, senderWaits, totalTurn } from './member.ts';
 import { KLEPPMANN } from './options.ts';
 

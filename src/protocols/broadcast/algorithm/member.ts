@@ -2,18 +2,8 @@
  * A member of the group, in two layers. The lower one makes a broadcast reliable by relaying it (eager reliable
  * broadcast). The upper one holds a message back until its turn has come. Total order uses a fixed sequencer.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  drawWithin,
-  type Effect,
-  MS,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { drawWithin, MS, PersistentMap, PersistentVector, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { lineFor, type Wish } from './chat.ts';
 import { idOf, type Line, type Named, type Post, type Received, send, step } from './messages.ts';
 import { type BroadcastInput, KLEPPMANN } from './options.ts';

@@ -1,7 +1,6 @@
 /** The messages of a chat, and the steps that its members record. */
 
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { clockText, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** What a member wants to say. */
 export type Line = {

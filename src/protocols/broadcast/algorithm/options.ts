@@ -1,5 +1,5 @@
 /** What a scenario can choose: the order of delivery, and how the members chat. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const KLEPPMANN = 'Kleppmann: Distributed Systems, lecture notes, “Broadcast”';
 

@@ -1,15 +1,6 @@
 /** The safety claims. They read only the steps `broadcast` and `deliver`, never the numbers that messages carry. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Situation, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, PersistentVector, situationAt, stateOf } from '../../toolkit.ts';
 import { member } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, messageOf, type Named, steps } from '../algorithm/messages.ts';
 import { KLEPPMANN } from '../algorithm/options.ts';

@@ -1,5 +1,5 @@
 /** Each order promises only some of the claims. */
-import { type Claim, type Finding, type LiveWorld, undecided } from '../../../core/sim/define.ts';
+import { type Claim, type Finding, type LiveWorld, undecided } from '../../toolkit.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
 
 /** With any other order a violation is told, but the verdict is undecided. The memory is null from then on. */

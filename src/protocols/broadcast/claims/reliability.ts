@@ -1,16 +1,6 @@
 /** The liveness claims: who must deliver a message in the end. They assume reliable links between members that stay up. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type TraceEvent,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap, present, undecided, upheld } from '../../toolkit.ts';
 import { type Named, stepOf } from '../algorithm/messages.ts';
 import { KLEPPMANN } from '../algorithm/options.ts';
 import { promisedBy } from './promises.ts';

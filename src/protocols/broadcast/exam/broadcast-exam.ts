@@ -1,7 +1,6 @@
 /** The exam questions of broadcast. */
 
-import { joined } from '../../../core/base/words.ts';
-import { type ExamKind, exam } from '../../../core/questions/exam.ts';
+import { type ExamKind, exam, joined } from '../../toolkit.ts';
 import { causalTurn } from '../algorithm/member.ts';
 import type { Post } from '../algorithm/messages.ts';
 import { changes } from './changes.ts';

@@ -1,6 +1,6 @@
 /** Changes of the causal delivery condition that somebody might propose. */
 
-import { type ExamChange, exam } from '../../../core/questions/exam.ts';
+import { type ExamChange, exam } from '../../toolkit.ts';
 import { CONVENTIONS, type GroupState, model } from './model.ts';
 
 function deliversWhen(words: string, rule: string): Pick<ExamChange, 'says' | 'lines'> {

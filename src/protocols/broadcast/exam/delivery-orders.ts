@@ -1,6 +1,6 @@
 /** Can the members deliver in these orders, under FIFO or causal broadcast? */
 
-import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
+import { exam, type ViolatedClaim } from '../../toolkit.ts';
 import { member } from '../algorithm/member.ts';
 import { dependenciesIn, dependencyText, isAcrossMembers, isBrokenIn } from './dependencies.ts';
 import { actionsWith, BROADCASTS, CONVENTIONS, type GroupState, model, namesOf, startWith } from './model.ts';

@@ -1,6 +1,6 @@
 /** The causal order of messages, read from the members' deliveries alone. */
 
-import { present } from '../../../core/base/assert.ts';
+import { present } from '../../toolkit.ts';
 import type { Post } from '../algorithm/messages.ts';
 import type { GroupState } from './model.ts';
 

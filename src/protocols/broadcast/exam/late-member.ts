@@ -1,9 +1,7 @@
 /** In which orders can a member deliver that has received nothing yet? In all that keep the dependencies. */
 
-import { compareNames } from '../../../core/base/rank.ts';
-import { joined } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possibilities.ts';
+import { compareNames, exam, joined, type Possibility } from '../../toolkit.ts';
 import type { Post } from '../algorithm/messages.ts';
 import {
   apparentDependenciesIn,

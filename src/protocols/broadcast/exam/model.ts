@@ -1,9 +1,6 @@
 /** Broadcast as an exam tells it: who broadcasts, and when each copy arrives. */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction, ExamModel } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, type ExamModel, type HeldRun, listOf, type ProcessId } from '../../toolkit.ts';
 import { member } from '../algorithm/member.ts';
 import { type Post, stepOf, stepsIn } from '../algorithm/messages.ts';
 import type { Order } from '../algorithm/options.ts';

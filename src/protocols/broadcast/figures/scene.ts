@@ -1,9 +1,7 @@
 /** Each member with its chat and its hold-back queue, in a frame that names the order and counts the messages. */
 
-import { count } from '../../../core/base/words.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clockText, count, stateOf, statesIn } from '../../toolkit.ts';
 import { awaitedBy, isSequencer, type Member, member } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, type Post } from '../algorithm/messages.ts';
 import { ORDER_TITLES } from '../algorithm/options.ts';

@@ -1,7 +1,6 @@
 /** The deliveries that a group owes to its surviving members. */
 
-import type { ProcessId, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import type { EventNote, ProcessId, Trace, TrueTime, World } from '../../toolkit.ts';
 import { idOf, type Named, type Post, stepsIn } from '../algorithm/messages.ts';
 
 export interface Delivery extends Named {

@@ -1,14 +1,6 @@
 /** How a chat ends. */
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type Risk,
-  stateIn,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import { count, type EndedRun, type OutcomeTelling, type Risk, stateIn, statesIn, type World } from '../../toolkit.ts';
 import { awaitsLocalStep, type Member, member, TURNS } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, lastSent, type Post, stepsIn } from '../algorithm/messages.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';

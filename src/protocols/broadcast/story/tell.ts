@@ -1,17 +1,7 @@
 /** The moments of a chat: who says what, what is held back, and what each member reads. */
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, MessageQuery, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { joined, narration, stateIn, statesIn } from '../../toolkit.ts';
 import {
   awaitsLocalStep,
   causalTurn,

@@ -1,4 +1,4 @@
-import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { member } from '../algorithm/member.ts';
 import { idOf, type messages, type steps } from '../algorithm/messages.ts';
 

@@ -1,22 +1,10 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  harmMeasure,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { harmMeasure, joined, listOf, stateIn, statesIn } from '../../toolkit.ts';
 import { awaitedBy, member, totalTurn } from '../algorithm/member.ts';
 import { idOf, messageOf, stepsIn } from '../algorithm/messages.ts';
 import { type Delivery, deliveriesIn } from './deliveries.ts';

@@ -1,13 +1,6 @@
 /** What traitors do to the messages they would honestly have sent. They choose values; paths and others' signatures are not theirs. */
 
-import {
-  draw,
-  type HonestMessage,
-  type Json,
-  type ProcessId,
-  type Scenario,
-  type TrueTime,
-} from '../../../core/sim/define.ts';
+import { draw, type HonestMessage, type Json, type ProcessId, type Scenario, type TrueTime } from '../../toolkit.ts';
 import { messageOf, type Report } from './messages.ts';
 import { sign } from './signatures.ts';
 

@@ -1,5 +1,5 @@
 /** The algorithms OM(m) and SM(m) as the page lists them, their usual mistakes, and their flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { attackWins, isGenuine, isInTime, obeysOrder, relaysAgain } from './state.ts';
 
 export const listing = [

@@ -1,5 +1,5 @@
 /** A general as a statechart: it commands or listens, round after round, and decides when the last has ended. */
-import { chart } from '../../../core/sim/define.ts';
+import { chart } from '../../toolkit.ts';
 import type { GeneralEvent } from './messages.ts';
 import { commands, createState, decide, type General, isLastRound, order, receive, relay } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** What generals say to each other: an order and the path it has come by. Oral orders carry no proof, signed ones do. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export type Value = 'attack' | 'retreat';
 

@@ -1,5 +1,5 @@
 /** The order, how many traitors the generals are prepared for, how long a round is, whether orders are signed. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   order: {

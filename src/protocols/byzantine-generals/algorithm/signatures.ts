@@ -4,8 +4,7 @@
  * another's name cannot be had, which is what the paper asks of signatures (§4, A4). It is no cryptography.
  */
 
-import { Fnv64 } from '../../../core/model/trace/fnv.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { Fnv64, type ProcessId } from '../../toolkit.ts';
 import type { Report, Value } from './messages.ts';
 
 export function sign(seed: number, signer: ProcessId, value: Value, earlier: readonly string[]): string {

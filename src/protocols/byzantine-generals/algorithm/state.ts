@@ -1,6 +1,5 @@
 /** What one general knows, and the rules of OM(m) and SM(m) as plain functions. Lamport, Shostak, Pease 1982. */
-import { own } from '../../../core/base/own.ts';
-import { type Effect, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { type Effect, own, type Reaction, rulesOver } from '../../toolkit.ts';
 import { DEFAULT_VALUE, type GeneralEvent, keyOf, type Path, type Report, send, step, type Value } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { nextSpeakers, pathsTo } from './paths.ts';

@@ -1,17 +1,6 @@
 /** The two interactive consistency conditions (Lamport, Shostak, Pease 1982, §1), for as many traitors as were prepared for. */
-import { present } from '../../../core/base/assert.ts';
-import { count } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  situationAt,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation } from '../../toolkit.ts';
+import { broken, count, present, situationAt, stateOf } from '../../toolkit.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, messageOf, stepOf, steps } from '../algorithm/messages.ts';
 import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_KNOWN } from './loyalty.ts';

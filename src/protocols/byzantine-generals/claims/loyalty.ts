@@ -3,14 +3,7 @@
  * general whose word does not come in time is as bad as one: so whoever was corrupt when it spoke, was down or paused,
  * ended a round at the wrong time, or sent what was lost or late counts among the m.
  */
-import {
-  type Address,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  stateOf,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+import { type Address, type EventId, type LiveWorld, type ProcessId, stateOf, type TraceEvent } from '../../toolkit.ts';
 import { general } from '../algorithm/machine.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 

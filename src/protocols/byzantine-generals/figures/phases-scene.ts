@@ -1,7 +1,6 @@
 /** A band for each round, and one for the deadline at which the generals decide. */
 
-import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
-import type { Badge, PhaseReader, Scene } from '../../../draw/scene/parts.ts';
+import type { Badge, PhaseReader, RunSoFar, Scenario, Scene, Trace, TraceEvent, World } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { reportKey, reportsOf } from '../story/reports.ts';

@@ -1,7 +1,6 @@
 /** The commander above the lieutenants: what each was told and decides. Only we see who is a traitor. */
-import { own } from '../../../core/base/own.ts';
-import { type ProcessId, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, own, stateOf, statesIn } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, type Value } from '../algorithm/messages.ts';

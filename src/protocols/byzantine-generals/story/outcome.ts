@@ -1,14 +1,8 @@
 /** Whether the loyal generals decide, and do the same. */
 
 import { say } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../toolkit.ts';
+import { count, eventsOfKind, joined, listOf } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { stepsIn, type Value } from '../algorithm/messages.ts';
 import { attackWins, isInTime, relaysAgain } from '../algorithm/state.ts';

@@ -1,5 +1,5 @@
 /** Who told whom what, as it really was: what the scene shows and no general can see. */
-import type { EventId, ProcessId, Trace } from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, Trace } from '../../toolkit.ts';
 import { keyOf, messageOf, type Path, stepOf, type Value } from '../algorithm/messages.ts';
 
 export interface Passed {

@@ -1,7 +1,6 @@
 /** Whether a run has more faulty generals, or fewer generals, than the algorithm needs for its promise. */
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import { type ProcessId, type Risk, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import { count, listOf, type ProcessId, type Risk, type RunSoFar, statesIn, type World } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,20 +1,8 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
 
 import { say, type Words } from '#say';
-import { own } from '../../../core/base/own.ts';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type FocusSpec,
-  narration,
-  type Occasion,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, Telling, Trace, World } from '../../toolkit.ts';
+import { count, joined, listOf, narration, own, stateIn, statesIn } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import {

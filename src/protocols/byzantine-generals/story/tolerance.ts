@@ -1,7 +1,6 @@
 /** Whatever goes wrong at one general is no worse than its treason. */
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { count, type Incident, type ProcessId, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import type { messages, steps } from '../algorithm/messages.ts';

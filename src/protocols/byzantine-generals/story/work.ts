@@ -1,17 +1,7 @@
 /** What the generals are for, and what each waits for. */
 import { say } from '#say';
-import { own } from '../../../core/base/own.ts';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type Job,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { count, joined, listOf, own, stateIn } from '../../toolkit.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, stepsIn } from '../algorithm/messages.ts';

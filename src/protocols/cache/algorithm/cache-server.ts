@@ -1,16 +1,6 @@
 /** The cache keeps values and leases in memory only, and never asks the database (Nishtala et al. 2013, §2, §3.2.1). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  cancelTimer,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  stateIn,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, World } from '../../toolkit.ts';
+import { cancelTimer, PersistentMap, reducer, rulesOver, startTimer, stateIn, withStatus } from '../../toolkit.ts';
 import { CACHE } from './cast.ts';
 import { type CacheEvent, type Entry, type Of, send, step, type Value } from './messages.ts';
 import { type CacheInput, PAPER, type Settings } from './options.ts';

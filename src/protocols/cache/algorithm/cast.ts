@@ -1,5 +1,5 @@
 /** Who takes part: one cache, one database, and clients. */
-import type { Cast } from '../../../core/sim/define.ts';
+import type { Cast } from '../../toolkit.ts';
 
 export const CACHE = 'K1';
 export const DATABASE = 'D1';

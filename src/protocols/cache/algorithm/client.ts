@@ -2,17 +2,8 @@
  * A client is the paper's web server (Nishtala et al. 2013, figure 1).
  * It reads with a get, and after a miss with a query and a set. It writes with an update and then a delete.
  */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  chart,
-  invoke,
-  step as kernelStep,
-  type OperationInput,
-  type Reaction,
-  respond,
-  rulesOver,
-} from '../../../core/sim/define.ts';
+import type { OperationInput, Reaction } from '../../toolkit.ts';
+import { chart, invoke, step as kernelStep, present, Queue, respond, rulesOver } from '../../toolkit.ts';
 import { CACHE, DATABASE } from './cast.ts';
 import { type CacheEvent, type Of, send, step, type Value } from './messages.ts';
 import { type CacheInput, PAPER, type Settings } from './options.ts';

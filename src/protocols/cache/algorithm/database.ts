@@ -1,15 +1,6 @@
 /** The database has the true values. It logs a delete with each write, and sends it later (Nishtala et al. 2013, §4.1). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Result } from '../../../core/base/result.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type Json,
-  type Reaction,
-  readTexts,
-  reducer,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, Json, Reaction, Result } from '../../toolkit.ts';
+import { cancelTimer, PersistentMap, readTexts, reducer, startTimer } from '../../toolkit.ts';
 import { CACHE } from './cast.ts';
 import { type CacheEvent, type Of, send, step, type Value } from './messages.ts';
 import type { CacheInput } from './options.ts';

@@ -1,6 +1,5 @@
 /** The messages and steps of a look-aside cache (Nishtala et al. 2013, figure 1 and §3.2.1). */
-import { abridged } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { abridged, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** null: the database has no such row. That answer is cached like any other. */
 export type Value = string | null;

@@ -1,5 +1,5 @@
 /** What a scenario can choose. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { CACHE, DATABASE } from './cast.ts';
 
 export const PAPER = 'Nishtala et al. 2013';

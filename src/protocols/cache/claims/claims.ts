@@ -1,18 +1,6 @@
 /** What the cache promises. Reads may be stale between a commit and its delete, so linearizability is not claimed. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { cacheServer } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { type Database, database, rowOf } from '../algorithm/database.ts';

@@ -1,7 +1,8 @@
 /** The order of messages, between a bar for the cache's content and a bar for the database's. */
-import { MS, type RunSoFar, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
-import { type Pair, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+
 import { type Journey, journeyElements, journeysSince } from '../../common/message-elements.ts';
+import type { Pair, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { MS, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database, rowOf } from '../algorithm/database.ts';
 import { messageAt, messages, shown, type Value } from '../algorithm/messages.ts';

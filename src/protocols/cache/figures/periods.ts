@@ -1,14 +1,6 @@
 /** The contents of the cache and of the database for one key, over a stretch of time. */
-import { own } from '../../../core/base/own.ts';
-import {
-  type EventId,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, RunSoFar, Scenario, TrueTime, World } from '../../toolkit.ts';
+import { own, stateIn } from '../../toolkit.ts';
 import { cacheIn, EMPTY, entryOf } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database, rowOf } from '../algorithm/database.ts';

@@ -1,6 +1,6 @@
 /** The clients between the cache and the database, with the value that each of them has. */
-import { type ProcessState, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateIn } from '../../toolkit.ts';
 import { cacheIn, entryOf } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database, rowOf } from '../algorithm/database.ts';

@@ -1,6 +1,7 @@
 /** What has happened to a key, for sentences and figures. */
-import type { EventId, Occasion, RunSoFar, Scenario, Trace } from '../../../core/sim/define.ts';
+
 import { wipedAt } from '../../common/past-events.ts';
+import type { EventId, Occasion, RunSoFar, Scenario, Trace } from '../../toolkit.ts';
 import { DATABASE } from '../algorithm/cast.ts';
 import { lastStep, messageAt, shown, stepAt, type steps, stepsIn, type Value } from '../algorithm/messages.ts';
 

@@ -1,15 +1,8 @@
 /** Whether an old value is left in the cache, or was read from it. */
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  stateIn,
-  type World,
-} from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
+import type { OutcomeTelling, Risk, RunSoFar, World } from '../../toolkit.ts';
+import { count, eventsOfKind, joined, stateIn } from '../../toolkit.ts';
 import { cacheIn, cacheServer, givesLease } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database } from '../algorithm/database.ts';

@@ -1,7 +1,6 @@
 /** The sentence of the moment, for the steps of the cache. */
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { AtStep, Telling } from '../../../core/sim/define.ts';
+import { type AtStep, joined, listOf, type Telling } from '../../toolkit.ts';
 import { cacheIn, entryOf, mustWait, setCounts } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { commitsFirst } from '../algorithm/client.ts';

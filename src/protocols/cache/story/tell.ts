@@ -1,7 +1,6 @@
 /** The sentence of the moment, for clients and the database. */
 import { say } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import { type AtEvent, type AtStep, joined, listOf, narration, type Occasion, type Telling } from '../../toolkit.ts';
 import { cacheIn, entryOf, mustWait } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { commitsFirst, writerDeletes } from '../algorithm/client.ts';

@@ -1,4 +1,4 @@
-import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { sendBehind } from './history.ts';

@@ -1,20 +1,9 @@
 /** What the cache is for: fewer database reads, without old values that stay. */
 import { say } from '#say';
-import { own } from '../../../core/base/own.ts';
-import { count } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  eventsOfKind,
-  harmMeasure,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { diskMeasure } from '../../common/request-words.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, World } from '../../toolkit.ts';
+import { count, countMeasure, eventsOfKind, harmMeasure, own, stateIn } from '../../toolkit.ts';
 import { cacheIn, cacheServer, mustWait } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database } from '../algorithm/database.ts';

@@ -1,15 +1,7 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
 
-import type { Problem } from '../../../core/base/result.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import {
-  type ClientState,
-  type Effect,
-  type OperationInput,
-  type ProcessId,
-  type RuleChanges,
-  retryingClient,
-} from '../../../core/sim/define.ts';
+import type { ClientState, Effect, OperationInput, Problem, ProcessId, RuleChanges, Scenario } from '../../toolkit.ts';
+import { retryingClient } from '../../toolkit.ts';
 import { type Configuration, chainOf, headOf, isController, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 import { servesReads } from './reads.ts';

@@ -1,5 +1,5 @@
 /** Which servers form the chain in which order: one configuration an epoch, decided by the control plane. */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { ProcessId } from '../../toolkit.ts';
 
 /** A server in its place; `since`: the epoch in which it was put at the end, 0 for those of the first chain. */
 export type Member = { readonly id: ProcessId; readonly since: number };

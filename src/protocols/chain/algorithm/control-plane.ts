@@ -3,18 +3,7 @@
  * it decides stands as soon as it is written down. In a group, configurations are values in the log of a Raft group
  * (`raft/algorithm/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
-import type { Writable } from '../../../core/base/writable.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  type RuleChanges,
-  reducer,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+
 import {
   decidedValue,
   isConfirmed,
@@ -33,6 +22,8 @@ import {
   storageOf,
   undecidedValues,
 } from '../../raft/algorithm/embedded.ts';
+import type { Effect, ProcessId, ProcessInput, Reaction, RuleChanges, WithReading, Writable } from '../../toolkit.ts';
+import { cancelTimer, reducer, startTimer } from '../../toolkit.ts';
 import {
   type Configuration,
   chainOf,

@@ -1,6 +1,6 @@
 /** What the control plane has heard of servers, and which chain should come next. */
 
-import { type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { type Configuration, chainOf, type Member, UNCONFIGURED } from './configuration.ts';
 import type { Heartbeat } from './messages.ts';
 import type { ChainOptions } from './options.ts';

@@ -2,10 +2,8 @@
  * Servers that start with values: `initial S1 x=b`, `initial S3 x=a`. Every server has all that its successor has, and
  * a value of its own is a newer write on its way down. So every start is one that a run can reach.
  */
-import { fail } from '../../../core/base/result.ts';
-import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
-import type { StateAccessors } from '../../../core/sim/define/kind.ts';
-import { type ProcessId, readTexts, type Scenario } from '../../../core/sim/define.ts';
+import type { EarlierWrite, ProcessId, Scenario, StateAccessors } from '../../toolkit.ts';
+import { fail, readTexts } from '../../toolkit.ts';
 import { isController } from './configuration.ts';
 import {
   cleanOf,

@@ -1,5 +1,5 @@
 /** The two algorithms as the page lists them, the usual mistakes in each rule, and their flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { isLongEnough, isTimedOut, joinPosition, storesFirst } from './control.ts';
 import { answerVersion, hasLease, isCaughtUp, isClean, readVersion, servesReads } from './reads.ts';
 import { commits, getsMissing, isCurrentEpoch, isInOrder, isNewRequest, resends, waitsForCommit } from './updates.ts';

@@ -1,6 +1,5 @@
 /** A server's place: it takes on what the control plane decides, keeps its lease, and comes back as one that has to copy first. */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { andThen, type Effect, type WithReading } from '../../../core/sim/define.ts';
+import { andThen, type Effect, PersistentVector, type WithReading } from '../../toolkit.ts';
 import { chainOf, predecessorOf, tailOf } from './configuration.ts';
 import { type Of, send, step } from './messages.ts';
 import { objectsOf } from './objects.ts';

@@ -1,16 +1,8 @@
 /** What clients, servers and the control plane say to each other, and the steps that they record. */
 
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type EventsOf,
-  message,
-  type OperationKind,
-  operationText,
-  type ProcessId,
-  vocabularyOf,
-  type WithReading,
-} from '../../../core/sim/define.ts';
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
+import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../toolkit.ts';
+import { count, listOf, message, operationText, vocabularyOf } from '../../toolkit.ts';
 import type { Configuration } from './configuration.ts';
 
 /** What a client asks for; `request` counts its operations, so that a retry is known as one. */

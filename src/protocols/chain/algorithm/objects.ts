@@ -1,6 +1,5 @@
 /** What a server derives from its history: the versions of each object and what each client asked for last. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import { PersistentMap, PersistentVector } from '../../toolkit.ts';
 import type { Command, Update } from './messages.ts';
 
 /** In the head's order; a server's history grows at its end only, as long as it is in the chain. */

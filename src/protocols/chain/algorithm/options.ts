@@ -1,6 +1,6 @@
 /** The knobs of chain replication; durations in µs. */
 
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { isController } from './configuration.ts';
 
 export const options = defineOptions({

@@ -1,6 +1,6 @@
 /** Reads: by the tail alone, or, with CRAQ, by every server of the chain (Terrace, Freedman: Object Storage on CRAQ, 2009). */
 
-import { type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { tailOf } from './configuration.ts';
 import { type Command, type Of, send, step } from './messages.ts';
 import { cleanOf, countVersions, versionAt } from './objects.ts';

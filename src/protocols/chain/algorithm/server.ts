@@ -1,6 +1,6 @@
 /** A server of the chain as a statechart: its states are its places, which the control plane gives it. */
 
-import { chart, type ProcessId, type Snapshot, stateOf, type World } from '../../../core/sim/define.ts';
+import { chart, type ProcessId, type Snapshot, stateOf, type World } from '../../toolkit.ts';
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
 import type { ChainEvent, Of } from './messages.ts';
 import { handleQuery, handleVersion, serveRead } from './reads.ts';

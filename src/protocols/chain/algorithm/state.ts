@@ -1,13 +1,6 @@
 /** What one server of the chain knows, and which of it its rules can read. */
-import { present } from '../../../core/base/assert.ts';
-import type { Writable } from '../../../core/base/writable.ts';
-import {
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  type RuleChanges,
-  rulesOver,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, ProcessInput, Reaction, RuleChanges, Writable } from '../../toolkit.ts';
+import { present, rulesOver } from '../../toolkit.ts';
 import {
   type Configuration,
   isController,

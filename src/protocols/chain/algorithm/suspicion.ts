@@ -1,6 +1,5 @@
 /** The control plane can be made to suspect a server: by hand, and where every order is tried and clocks stand still. */
-import { ok } from '../../../core/base/result.ts';
-import { optionsGiven, type ProcessId, type ProtocolSpec, type WithReading } from '../../../core/sim/define.ts';
+import { ok, optionsGiven, type ProcessId, type ProtocolSpec, type WithReading } from '../../toolkit.ts';
 import { isController } from './configuration.ts';
 
 export type Suspicion = { readonly type: 'suspicion'; readonly server: ProcessId } & WithReading;

@@ -1,6 +1,6 @@
 /** Updates go down the chain, acknowledgements come back up (van Renesse, Schneider §3). */
 
-import { andThen, type Effect, weigh } from '../../../core/sim/define.ts';
+import { andThen, type Effect, weigh } from '../../toolkit.ts';
 import { predecessorOf } from './configuration.ts';
 import { type Of, send, step, type Update } from './messages.ts';
 import { EARLIER_CLIENT, orderCommand, withUpdate } from './objects.ts';

@@ -1,23 +1,18 @@
 /** What chain replication promises, in the order of the paper. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { rateOf, whileClocksAgree } from '../../../core/check/clock-premise.ts';
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import { versionOf } from '../../../core/rules/rule.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TraceEvent } from '../../toolkit.ts';
 import {
   broken,
-  type EventId,
-  type Finding,
   highestOf,
-  type LiveWorld,
+  linearizabilityMonitor,
   lowestOf,
-  type Monitor,
-  type ProcessId,
-  type Step,
+  PersistentMap,
+  PersistentVector,
+  rateOf,
   situationAt,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+  versionOf,
+  whileClocksAgree,
+} from '../../toolkit.ts';
 import { chainOf, headOf, isController, predecessorOf } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { earlierWrites } from '../algorithm/initial.ts';

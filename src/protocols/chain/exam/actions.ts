@@ -1,8 +1,6 @@
 /** The steps of chain replication in an exam. Their weights keep the servers' histories apart. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, HeldRun, ProcessId, TakenStep } from '../../toolkit.ts';
 import { isCaughtUp, takesReads } from '../algorithm/reads.ts';
 import { chainServer } from '../algorithm/server.ts';
 import { isSynced } from '../algorithm/state.ts';

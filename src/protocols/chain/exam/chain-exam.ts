@@ -1,8 +1,6 @@
 /** The exam questions of chain replication. */
 
-import { present } from '../../../core/base/assert.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import { type ExamKind, exam } from '../../../core/questions/exam.ts';
+import { type ExamKind, exam, joined, listOf, present } from '../../toolkit.ts';
 import { isNewRequest } from '../algorithm/updates.ts';
 import { changes } from './changes.ts';
 import { laterReads } from './later-reads.ts';

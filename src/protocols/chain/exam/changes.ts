@@ -1,6 +1,6 @@
 /** Changes of chain replication that somebody might propose. */
 
-import { type ExamAction, type ExamChange, exam } from '../../../core/questions/exam.ts';
+import { type ExamAction, type ExamChange, exam } from '../../toolkit.ts';
 import { actions } from './actions.ts';
 import { joiningActions } from './joining.ts';
 import { model, READS_AT_ONCE, startWith } from './model.ts';

@@ -1,8 +1,6 @@
 /** A crashed server comes back in two steps, between which the chain can go on. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, HeldRun, ProcessId } from '../../toolkit.ts';
 import { chainOf } from '../algorithm/configuration.ts';
 import type { Heartbeat } from '../algorithm/messages.ts';
 import { chainServer } from '../algorithm/server.ts';

@@ -1,10 +1,6 @@
 /** What can a read still return? An update keeps its position until every server that has it has crashed. */
 
-import { present } from '../../../core/base/assert.ts';
-import { listOf } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/questions/exam.ts';
-import { RandomSource } from '../../../core/sim/random-source.ts';
-import { hash } from '../../../core/sim/randomness.ts';
+import { exam, hash, listOf, type Possibility, present, RandomSource } from '../../toolkit.ts';
 import { actions, reweighted } from './actions.ts';
 import { model } from './model.ts';
 import { type ChainState, MAX_UPDATES, type ServerRow, serversIn, spreadOf } from './state.ts';

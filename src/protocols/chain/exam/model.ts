@@ -1,7 +1,6 @@
 /** Chain replication as in the paper: servers fail by stopping, and a master that never errs removes them. */
 
-import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
-import type { ExamModel } from '../../../core/questions/exam.ts';
+import type { ExamModel, TraceEvent } from '../../toolkit.ts';
 import { detailOf, messageOf } from '../algorithm/messages.ts';
 import { actions } from './actions.ts';
 import { reconfigure } from './moves.ts';

@@ -1,7 +1,6 @@
 /** Deliveries that hide what the lab adds to the paper: epochs, and the handshake at the start of each. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
+import type { HeldRun, ProcessId, Waiting } from '../../toolkit.ts';
 import { chainOf } from '../algorithm/configuration.ts';
 import { configurationIn } from './state.ts';
 

@@ -1,7 +1,6 @@
 /** Can these Sent lists follow each other? A list's end shows what its server has, and its start what is acknowledged. */
 
-import { type ExamAction, exam, type TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, exam, type HeldRun, type TakenStep } from '../../toolkit.ts';
 import { actions, reweighted } from './actions.ts';
 import { model, startWith } from './model.ts';
 import { excusesFor, isEmpty, type Sighting, sightingText, TAIL, violationIn } from './sightings.ts';

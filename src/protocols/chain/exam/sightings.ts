@@ -1,6 +1,6 @@
 /** What follows from looks at single servers, one after another, in a chain without failures. */
 
-import type { ViolatedClaim } from '../../../core/questions/exam.ts';
+import type { ViolatedClaim } from '../../toolkit.ts';
 
 export const TAIL = 4;
 

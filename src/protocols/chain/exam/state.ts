@@ -1,9 +1,6 @@
 /** What an exam reads from a run of chain replication. Client n appends the digit n, which names its update. */
 
-import { numberOf } from '../../../core/base/rank.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type HeldRun, numberOf, type ProcessId, type TakenStep } from '../../toolkit.ts';
 import { type Configuration, chainOf } from '../algorithm/configuration.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
 import { stepsIn } from '../algorithm/messages.ts';

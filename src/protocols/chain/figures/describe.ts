@@ -1,8 +1,7 @@
 /** Servers and the control plane as facts. */
 
-import { inMs } from '../../../core/base/words.ts';
-import type { Facts } from '../../../core/sim/define/facts.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
+import { type Facts, inMs } from '../../toolkit.ts';
 import { chainOf } from '../algorithm/configuration.ts';
 import type { ControlState } from '../algorithm/control-plane.ts';
 import { cleanOf } from '../algorithm/objects.ts';

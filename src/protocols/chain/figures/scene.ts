@@ -1,27 +1,20 @@
 /** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
 
-import {
-  type EventId,
-  isCut,
-  operationText,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  type Scenario,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Pointer,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  ClientOperation,
+  EventId,
+  Pointer,
+  ProcessId,
+  ProcessState,
+  Row,
+  RunSoFar,
+  Scenario,
+  Scene,
+  Trace,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, clientCard, isCut, operationText, stateOf, statesIn } from '../../toolkit.ts';
 import { chainOf, isController, positionOf, predecessorOf, shortChain } from '../algorithm/configuration.ts';
 import { storesFirst } from '../algorithm/control.ts';
 import { controlPlane, leads } from '../algorithm/control-plane.ts';

@@ -1,15 +1,7 @@
 /** Why a chain stands still, as sentences. Each is empty if there is no such obstacle. */
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  isCut,
-  type ProcessId,
-  stateIn,
-  tellObstacles,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, World } from '../../toolkit.ts';
+import { count, inReach, isCut, joined, listOf, stateIn, tellObstacles, withStatus } from '../../toolkit.ts';
 import { chainOf, isController, predecessorOf, tailOf } from '../algorithm/configuration.ts';
 import { keptForLength } from '../algorithm/control.ts';
 import { controlPlane, leads } from '../algorithm/control-plane.ts';

@@ -1,7 +1,8 @@
 /** The chain as an onlooker sees it, for sentences and figures. */
-import { type Operation, type ProcessId, stateOf, type Trace, type World } from '../../../core/sim/define.ts';
+
 import { clientIn } from '../../common/retries.ts';
 import { undecidedValues } from '../../raft/algorithm/embedded.ts';
+import { type Operation, type ProcessId, stateOf, type Trace, type World } from '../../toolkit.ts';
 import {
   type Configuration,
   chainOf,

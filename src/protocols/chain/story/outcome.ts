@@ -1,18 +1,10 @@
 /** How a run ended for the clients of a chain. */
 
 import { say, type Words } from '#say';
-import { count, joined, roundedLength } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  longestWait,
-  type OutcomeTelling,
-  operationJobs,
-  type Risk,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { countStaleReads } from '../../common/store-work.ts';
+import type { EndedRun, OutcomeTelling, Risk, World } from '../../toolkit.ts';
+import { count, joined, longestWait, operationJobs, roundedLength, statesIn } from '../../toolkit.ts';
 import { headOf, isController } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';

@@ -1,22 +1,9 @@
 /** The sentences of the control plane, and of a server that takes its place in a new chain. */
 import { say, type Words } from '#say';
-import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type FocusSpec,
-  type FoundStep,
-  inReach,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
+import type { AtStep, FocusSpec, FoundStep, Occasion, ProcessId, Telling, Trace, World } from '../../toolkit.ts';
+import { count, inReach, joined, listOf, roundedLength, stateIn, statesIn, whySilent } from '../../toolkit.ts';
 import { chainOf, isController, predecessorOf } from '../algorithm/configuration.ts';
 import { isLongEnough, isTimedOut, joinPosition, keptForLength, storesFirst } from '../algorithm/control.ts';
 import { type ControlState, controlPlane, leads } from '../algorithm/control-plane.ts';

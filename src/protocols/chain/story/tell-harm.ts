@@ -1,13 +1,6 @@
 import { say } from '#say';
-import {
-  type AtEvent,
-  type EventId,
-  type FoundMessage,
-  type Occasion,
-  operationText,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { AtEvent, EventId, FoundMessage, Occasion, Telling, World } from '../../toolkit.ts';
+import { operationText } from '../../toolkit.ts';
 import { chainOf, headOf, predecessorOf } from '../algorithm/configuration.ts';
 import { lastReceived, pairText, type Reply, stepAt, updatesText } from '../algorithm/messages.ts';
 import { answerVersion, hasLease, isClean, readVersion } from '../algorithm/reads.ts';

@@ -1,6 +1,6 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
 import { say } from '#say';
-import type { AtArrival, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, ProcessId, Telling } from '../../toolkit.ts';
 import { tailOf } from '../algorithm/configuration.ts';
 import { type Command, lastStep, pairText, type Read } from '../algorithm/messages.ts';
 import { versionAt } from '../algorithm/objects.ts';

@@ -1,8 +1,7 @@
 /** The sentences of a write on its way down the chain, and of its ack on the way back. */
 import { say } from '#say';
-import { inMs, joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, EventId, MessageQuery, Occasion, Scenario, Telling } from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
+import type { AtEvent, AtStep, EventId, MessageQuery, Occasion, Scenario, Telling } from '../../toolkit.ts';
+import { inMs, joined, whyUnanswered } from '../../toolkit.ts';
 import { chainOf } from '../algorithm/configuration.ts';
 import { type Command, lastSent, lastStep, pairText, payloadAt, type Update } from '../algorithm/messages.ts';
 import { EARLIER_CLIENT } from '../algorithm/objects.ts';

@@ -1,7 +1,6 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
 import { say } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { type AtEvent, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import { type AtEvent, joined, narration, type Occasion, type Telling } from '../../toolkit.ts';
 import { isController, positionOf } from '../algorithm/configuration.ts';
 import { messageOf, type messages, pairText, payloadAt, type steps } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';

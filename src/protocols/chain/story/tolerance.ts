@@ -1,20 +1,18 @@
 /** The control plane takes silent servers out of the chain. */
 import { say } from '#say';
-import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
+import { commonValue } from '../../common/common-value.ts';
+import type { Incident, ProcessId, Scenario, Tolerance, World } from '../../toolkit.ts';
 import {
   durationsOnly,
-  type Incident,
   isServer,
+  lengthText,
+  listOf,
   majorityNeed,
   optionsGiven,
-  type ProcessId,
   reasonTable,
-  type Scenario,
   statesIn,
-  type Tolerance,
-  type World,
-} from '../../../core/sim/define.ts';
-import { commonValue } from '../../common/common-value.ts';
+  timeText,
+} from '../../toolkit.ts';
 import { isController } from '../algorithm/configuration.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';

@@ -1,24 +1,19 @@
 /** What a chain is for, how well it did, and what its processes wait for. */
 import { say, type Words } from '#say';
-import { isSame } from '../../../core/base/is-same.ts';
-import { joined } from '../../../core/base/words.ts';
-import {
-  harmMeasure,
-  inReach,
-  operationJobs,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { clientIn } from '../../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import {
+  harmMeasure,
+  inReach,
+  isSame,
+  joined,
+  operationJobs,
+  operationWork,
+  tellObstacles,
+  withStatus,
+} from '../../toolkit.ts';
 import { type Configuration, chainOf, headOf, isController } from '../algorithm/configuration.ts';
 import { takesReads } from '../algorithm/reads.ts';
 import { serverIn } from '../algorithm/server.ts';

@@ -1,16 +1,6 @@
 /** The coordinator keeps the nodes in step and stores their checkpoints, or else hands out independent tasks. */
-import { present } from '../../../core/base/assert.ts';
-import {
-  andThen,
-  cancelTimer,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  stateIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, World } from '../../toolkit.ts';
+import { andThen, cancelTimer, present, reducer, rulesOver, startTimer, stateIn } from '../../toolkit.ts';
 import { type Activity, type Of, type Order, send, step, timeFor } from './messages.ts';
 import { COORDINATOR, type Input, nodesOf, SOURCE } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { checkpointDue, goesBack, reassigns } from './coordinator.ts';
 import { RESTARTS, SOURCE } from './options.ts';
 

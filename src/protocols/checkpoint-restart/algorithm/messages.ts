@@ -1,6 +1,5 @@
 /** The coordinator gives numbered orders, and a node reports each one that it has finished. */
-import { count } from '../../../core/base/words.ts';
-import { type EventsOf, type Micros, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, type Micros, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import type { Options } from './options.ts';
 
 export type Activity = 'compute' | 'save' | 'load' | 'ping';

@@ -1,5 +1,5 @@
 /** A node works on its latest order. It keeps its part of the computation only in memory. */
-import { type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type Reaction, reducer, startTimer } from '../../toolkit.ts';
 import { type Of, type Order, send, step, timeFor } from './messages.ts';
 import { COORDINATOR, type Input, type Options } from './options.ts';
 

@@ -1,12 +1,5 @@
 /** The options, and who takes part. */
-import {
-  type Cast,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { type Cast, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE = 'Kleppmann 2017, ch. 8';
 export const COORDINATOR = 'M1';

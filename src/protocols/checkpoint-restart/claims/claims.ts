@@ -1,5 +1,5 @@
 /** A restart costs time, but must not change the result. */
-import { broken, type Claim, type Step, situationAt } from '../../../core/sim/define.ts';
+import { broken, type Claim, type Step, situationAt } from '../../toolkit.ts';
 import { steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 

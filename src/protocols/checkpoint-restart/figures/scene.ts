@@ -1,7 +1,7 @@
 /** A lane for each node with its kept and lost work, and below them the progress of the job. */
 
-import { MS, type RunSoFar, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { type Pair, pageAt, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { MS, pageAt, tiles, timeAxis } from '../../toolkit.ts';
 import { coordinatorIn, isInStep, totalOf } from '../algorithm/coordinator.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';

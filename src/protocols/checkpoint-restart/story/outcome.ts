@@ -1,7 +1,6 @@
 /** How long the job took, and how much work was lost. */
 import { say } from '#say';
-import { count, roundedLength } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { count, type EndedRun, type OutcomeTelling, roundedLength, type World } from '../../toolkit.ts';
 import { coordinatorIn, isInStep } from '../algorithm/coordinator.ts';
 import { endOf, lostTasks, undoneTasks } from './work.ts';
 

@@ -1,5 +1,5 @@
 /** The nodes' work, read from the trace. */
-import type { ProcessId, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type { ProcessId, Trace, TrueTime } from '../../toolkit.ts';
 import { type Order, stepAt } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';
 

@@ -1,17 +1,8 @@
 /** The sentences of a run. */
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  inReach,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtStep, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, inReach, joined, listOf, narration, stateIn, whyUnanswered } from '../../toolkit.ts';
 import { checkpointDue, coordinatorIn, goesBack, isInStep, reassigns } from '../algorithm/coordinator.ts';
 import type { messages, Rollback, Silence, steps } from '../algorithm/messages.ts';
 import { node as nodeMachine } from '../algorithm/node.ts';

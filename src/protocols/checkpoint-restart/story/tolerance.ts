@@ -1,7 +1,7 @@
 /** Independent tasks can move to another node. Nodes in step all wait for the slowest. */
 import { say } from '#say';
-import { type Incident, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type Incident, type ProcessId, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { coordinatorIn, isInStep } from '../algorithm/coordinator.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';

@@ -1,16 +1,7 @@
 /** The job should end soon, with little work done twice. */
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  type Measure,
-  type ProcessId,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, Measure, ProcessId, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, listOf } from '../../toolkit.ts';
 import { coordinatorIn, isDone, isInStep, totalOf } from '../algorithm/coordinator.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';

@@ -1,5 +1,5 @@
 /** A client asks one node for the owner of a key. The node just before the key answers it directly. */
-import { retryingClient } from '../../../core/sim/define.ts';
+import { retryingClient } from '../../toolkit.ts';
 import { sizeOf } from './identifiers.ts';
 import { type messages, send } from './messages.ts';
 

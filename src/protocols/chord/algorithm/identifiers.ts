@@ -1,7 +1,6 @@
 /** The circle of identifiers, on which nodes and keys have their places. */
 
-import { numberOf } from '../../../core/base/rank.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { numberOf, type ProcessId } from '../../toolkit.ts';
 
 export const MAX_BITS = 16;
 /** The clockwise order of places is the same on every circle that holds them, so comparisons use the largest. */

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { onlySuccessor, ownsKey, precedesKey } from './lookup.ts';
 import { closerPredecessor, closerSuccessor } from './maintenance.ts';
 import { STOICA } from './options.ts';

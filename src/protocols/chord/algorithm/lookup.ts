@@ -1,5 +1,5 @@
 /** Recursive lookups (Chord §IV-D): each node passes one on to the last node before the key that it knows. */
-import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../toolkit.ts';
 import { fingerStart, placeOf } from './identifiers.ts';
 import { type Answer, type Lookup, type Of, send, step } from './messages.ts';
 import { STOICA } from './options.ts';

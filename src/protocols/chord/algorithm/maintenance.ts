@@ -1,5 +1,5 @@
 /** How nodes join and the ring is repaired: `join`, `stabilize` and `rectify`, as Zave corrected them. */
-import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../toolkit.ts';
 import { isBetween, placeOf } from './identifiers.ts';
 import { type Of, send, step } from './messages.ts';
 import { STOICA, ZAVE } from './options.ts';

@@ -1,6 +1,5 @@
 /** What nodes and clients say to each other, and the steps that they record. */
-import { listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** `request` is a client's request number, or the index of a finger. `path` has the nodes that passed it on. */
 export type Lookup = {

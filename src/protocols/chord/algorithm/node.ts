@@ -1,5 +1,5 @@
 /** A Chord node: which rule handles which event. */
-import { reducer, startTimer } from '../../../core/sim/define.ts';
+import { reducer, startTimer } from '../../toolkit.ts';
 import { endHop, fixFinger, type HopTimeout, receiveLookup, setFinger, tryNextBest } from './lookup.ts';
 import {
   askSuccessor,

@@ -1,16 +1,7 @@
 /** What a scenario can choose: what a node knows, and how often it checks that. */
 
-import type { Problem } from '../../../core/base/result.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { OptionsOf, OwnOperation, Problem, ProcessId, ProcessInput, Scenario } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 import { MAX_BITS, placeOf, sizeOf } from './identifiers.ts';
 
 export const STOICA = 'Stoica et al. 2003';

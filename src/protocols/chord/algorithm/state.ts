@@ -1,5 +1,5 @@
 /** What a node knows of the ring, and the two changes that lookups and stabilization share. */
-import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from './identifiers.ts';
 import { step } from './messages.ts';
 import { type ChordInput, firstMembers, STOICA } from './options.ts';

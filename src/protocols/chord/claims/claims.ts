@@ -2,24 +2,18 @@
  * What Chord promises. Zave showed that the invariants claimed for the published protocol do not hold, and proved the
  * corrected one under the premises that are named here.
  */
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
   highestOf,
-  type LiveWorld,
   lowestOf,
   notPromised,
-  type ProcessId,
-  type Situation,
-  type Step,
   situationAt,
-  type TraceEvent,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { firstMembers, STOICA, ZAVE } from '../algorithm/options.ts';

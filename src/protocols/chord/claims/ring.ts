@@ -1,5 +1,5 @@
 /** The whole ring, as no node can see it: for claims and the scene. */
-import { type ProcessId, type ProcessState, stateOf } from '../../../core/sim/define.ts';
+import { type ProcessId, type ProcessState, stateOf } from '../../toolkit.ts';
 import { clockwiseFrom, isBetween, placeOf } from '../algorithm/identifiers.ts';
 import { node } from '../algorithm/node.ts';
 import type { ChordNode } from '../algorithm/state.ts';

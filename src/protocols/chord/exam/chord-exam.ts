@@ -1,6 +1,6 @@
 /** The exam questions of Chord. */
 
-import type { ExamKind } from '../../../core/questions/exam.ts';
+import type { ExamKind } from '../../toolkit.ts';
 import { occurFingers } from './finger-tables.ts';
 import { paperJoins } from './joins.ts';
 import { occurPath, paperLookups } from './lookups.ts';

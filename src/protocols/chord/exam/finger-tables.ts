@@ -1,10 +1,7 @@
 /** Can two finger tables belong to one ring? Each finger says that a node exists, and that an arc is empty. */
 
-import { byRank } from '../../../core/base/rank.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, HeldRun, ProcessId, ViolatedClaim } from '../../toolkit.ts';
+import { byRank, exam, joined, listOf } from '../../toolkit.ts';
 import { fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import {
   BITS,

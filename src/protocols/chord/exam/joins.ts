@@ -1,11 +1,7 @@
 /** Three nodes join between the same two. Only steps on which the paper and Zave's version agree are taken. */
 
-import { present } from '../../../core/base/assert.ts';
-import { byRank } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { choicesOf, type ExamAction, type ExamModel, exam } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, ExamModel, HeldRun, ProcessId } from '../../toolkit.ts';
+import { byRank, choicesOf, exam, listOf, present } from '../../toolkit.ts';
 import { isBetween, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';
 import type { Answer } from '../algorithm/messages.ts';

@@ -1,17 +1,15 @@
 /** Lookups on a correct ring: work out their paths, or judge a path on a ring that is not shown. */
 
-import { present } from '../../../core/base/assert.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
-import {
-  type ExamAction,
-  type ExamModel,
-  exam,
-  type StateTable,
-  type ViolatedClaim,
-} from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type {
+  ExamAction,
+  ExamModel,
+  HeldRun,
+  ProcessId,
+  StateTable,
+  TraceEvent,
+  ViolatedClaim,
+} from '../../toolkit.ts';
+import { exam, joined, listOf, present } from '../../toolkit.ts';
 import { placeOf } from '../algorithm/identifiers.ts';
 import { onlySuccessor, ownsKey, precedesKey } from '../algorithm/lookup.ts';
 import type { Answer } from '../algorithm/messages.ts';

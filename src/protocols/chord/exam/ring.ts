@@ -1,12 +1,7 @@
 /** The random rings of Chord's exam questions, and the arithmetic on them. */
 
-import { present } from '../../../core/base/assert.ts';
-import { byRank } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { RandomSource } from '../../../core/sim/random-source.ts';
+import type { ExamAction, HeldRun, ProcessId, RandomSource } from '../../toolkit.ts';
+import { byRank, listOf, present } from '../../toolkit.ts';
 import { fingerStart, placeOf, sizeOf } from '../algorithm/identifiers.ts';
 import { node } from '../algorithm/node.ts';
 

@@ -1,16 +1,17 @@
 /** The nodes on the circle of identifiers, with the way of the latest lookup, or else with their successors. */
 
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { MAX_ROWS, MAX_TABLES } from '../../../draw/scene/limits.ts';
-import {
-  type Card,
-  cardsOf,
-  clientCard,
-  type Pointer,
-  type RoutingTable,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  Pointer,
+  ProcessId,
+  ProcessState,
+  RoutingTable,
+  Row,
+  RunSoFar,
+  Scene,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, clientCard, MAX_ROWS, MAX_TABLES, stateOf } from '../../toolkit.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import { lastStep, messageOf } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

@@ -1,9 +1,7 @@
 /** Whether the lookups found their owners, and whether the ring is whole. */
 
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
+import { count, type EndedRun, joined, type OutcomeTelling, partitionedLinks, type World } from '../../toolkit.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { closerSuccessor } from '../algorithm/maintenance.ts';
 import { lastStep } from '../algorithm/messages.ts';

@@ -1,20 +1,9 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
 
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  type FocusSpec,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
+import type { AtArrival, AtEvent, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, joined, narration, stateIn, whyUnanswered } from '../../toolkit.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { ownsKey, precedesKey } from '../algorithm/lookup.ts';
 import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';

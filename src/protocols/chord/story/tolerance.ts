@@ -1,6 +1,6 @@
 /** Fingers only shorten routes, and stabilization repeats. */
 import { say } from '#say';
-import { reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { onlySuccessor } from '../algorithm/lookup.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

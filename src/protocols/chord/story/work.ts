@@ -1,27 +1,19 @@
 /** The work of the ring: to answer lookups, to let nodes join, and to stay whole. */
 
 import { say, type Words } from '#say';
-import { meanOf } from '../../../core/base/mean.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  eventsOfKind,
-  harmMeasure,
-  type Job,
-  operationJobs,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Tally,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { type Outage, serviceWork } from '../../common/store-work.ts';
+import type { EndedRun, Job, ProcessId, RunResult, RunSoFar, Tally, Wait, Work, World } from '../../toolkit.ts';
+import {
+  countMeasure,
+  eventsOfKind,
+  harmMeasure,
+  meanOf,
+  operationJobs,
+  stateIn,
+  tellObstacles,
+  withStatus,
+} from '../../toolkit.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import type { ChordNode } from '../algorithm/state.ts';

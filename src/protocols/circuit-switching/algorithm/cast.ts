@@ -1,6 +1,6 @@
 /** A phone and the senders of files reach one receiver through one switch. */
 
-import type { Cast, ProcessId } from '../../../core/sim/define.ts';
+import type { Cast, ProcessId } from '../../toolkit.ts';
 
 export const PHONE = 'P1';
 export const SWITCH = 'X1';

@@ -1,6 +1,6 @@
 /** The phone sends at the steady rate of one circuit, the other senders in bursts. The receiver only counts. */
 
-import { drawWithin, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { drawWithin, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { PHONE, SWITCH, sendersIn } from './cast.ts';
 import { type LineEvent, sendPacket, step } from './messages.ts';
 import type { LineInput } from './options.ts';

@@ -1,7 +1,6 @@
 /** The packets, and what the switch does with each slot of the line. */
 
-import { count } from '../../../core/base/words.ts';
-import { type Effect, type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type Effect, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import { PHONE } from './cast.ts';
 
 /** Each sender numbers its packets from 1. */

@@ -1,6 +1,6 @@
 /** The line, and the traffic on it. */
 
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 /** The switch never holds more packets, because each step copies its queue. */
 export const MAX_BUFFER = 200;

@@ -1,15 +1,7 @@
 /** The switch puts at most one packet on the line in each slot. Circuits take the slots in turn (time-division multiplexing). */
 
-import { present } from '../../../core/base/assert.ts';
-import {
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  stateIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, World } from '../../toolkit.ts';
+import { present, reducer, rulesOver, startTimer, stateIn } from '../../toolkit.ts';
 import { RECEIVER, SWITCH, sendersIn } from './cast.ts';
 import { type LineEvent, type Packet, sendPacket, step } from './messages.ts';
 import { type LineInput, MAX_BUFFER } from './options.ts';

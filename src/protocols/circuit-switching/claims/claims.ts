@@ -1,6 +1,6 @@
 /** A circuit's guarantee. It is counted in slots, so it holds whatever the clocks and the other senders do. */
 
-import { broken, type Claim, situationAt, type TraceEvent } from '../../../core/sim/define.ts';
+import { broken, type Claim, situationAt, type TraceEvent } from '../../toolkit.ts';
 import { PHONE, SWITCH, sendersIn } from '../algorithm/cast.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 

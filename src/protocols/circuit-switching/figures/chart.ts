@@ -1,16 +1,7 @@
 /** Who uses each slot of the line, above the delay of each packet of the call. */
 
-import { roundedLength } from '../../../core/base/words.ts';
-import type { RunSoFar, TrueTime, World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  pageAt,
-  type Scene,
-  seriesColor,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { pageAt, roundedLength, seriesColor, tiles, timeAxis } from '../../toolkit.ts';
 import { PHONE, RECEIVER, SWITCH } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { hasCircuits, switchIn } from '../algorithm/switch.ts';

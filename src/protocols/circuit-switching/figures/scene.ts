@@ -1,8 +1,6 @@
 /** The senders, the packets in the switch in their senders' colours, and the receiver. */
 
-import { type ProcessId, stateOf, type World } from '../../../core/sim/define.ts';
-import { cardsOf } from '../../../draw/scene/parts.ts';
-import { type Scene, seriesColor } from '../../../draw/scene/xy-chart/parts.ts';
+import { cardsOf, type ProcessId, type Scene, seriesColor, stateOf, type World } from '../../toolkit.ts';
 import { RECEIVER, SWITCH } from '../algorithm/cast.ts';
 import { receiver, source } from '../algorithm/ends.ts';
 import { switchIn } from '../algorithm/switch.ts';

@@ -1,7 +1,7 @@
 /** Each packet's way from its sender to the receiver, read from the trace. */
 
 import { say } from '#say';
-import type { EventId, Job, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type { EventId, Job, Trace, TrueTime } from '../../toolkit.ts';
 import { PHONE, SWITCH } from '../algorithm/cast.ts';
 import { messageAt, type Packet, stepAt } from '../algorithm/messages.ts';
 

@@ -1,9 +1,7 @@
 /** Both sides of the trade: the delay of the call, and the use of the line. */
 
 import { say } from '#say';
-import { meanOf } from '../../../core/base/mean.ts';
-import { roundedLength } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { type EndedRun, meanOf, type OutcomeTelling, roundedLength, type World } from '../../toolkit.ts';
 import { hasCircuits, mayUseSlot, switchIn } from '../algorithm/switch.ts';
 import { callDelays, fileTimes, journeysIn } from './journeys.ts';
 import { utilizationOf } from './work.ts';

@@ -1,8 +1,7 @@
 /** Tells who waits for the line, and when a slot is wasted. */
 
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { type AtStep, count, narration, type Telling } from '../../toolkit.ts';
 import { PHONE, SWITCH, sendersIn } from '../algorithm/cast.ts';
 import { packetGap } from '../algorithm/ends.ts';
 import type { Arrival, Burst, messages, Packet, Slot, steps, Unused } from '../algorithm/messages.ts';

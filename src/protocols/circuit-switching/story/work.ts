@@ -1,19 +1,9 @@
 /** What the line is for: the packets of the call and of the files reach the receiver. */
 
 import { say } from '#say';
-import { meanOf } from '../../../core/base/mean.ts';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Measure,
-  type Tally,
-  type Trace,
-  timeMeasure,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { stoppedJobs } from '../../common/stopped-jobs.ts';
+import type { EndedRun, Measure, Tally, Trace, Work, World } from '../../toolkit.ts';
+import { count, joined, listOf, meanOf, timeMeasure, withStatus } from '../../toolkit.ts';
 import { PHONE, RECEIVER, SWITCH, sendersIn } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { switchIn } from '../algorithm/switch.ts';

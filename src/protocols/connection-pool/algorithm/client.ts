@@ -1,7 +1,6 @@
 /** The client needs a connection for each request: an idle one from its pool, or a new one on a free socket. */
 
-import { present } from '../../../core/base/assert.ts';
-import { cancelTimer, type Effect, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type Effect, present, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type PoolEvent, SERVER, type SocketState, send, step, type Use } from './messages.ts';
 import type { PoolInput } from './options.ts';
 

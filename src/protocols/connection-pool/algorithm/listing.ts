@@ -1,6 +1,6 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
 
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { keepsOpen, reuses, timeWaitLength } from './client.ts';
 
 export const listing = [

@@ -1,7 +1,6 @@
 /** The segments of a short connection, and the steps that the client records. */
 
-import { count } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export const CLIENT = 'S1';
 export const SERVER = 'S2';

@@ -1,4 +1,4 @@
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 /** The figure has a row for each socket. */
 const MAX_SOCKETS = 16;

@@ -1,6 +1,6 @@
 /** The server answers each segment at once. It closes second, so it has no TIME-WAIT. */
 
-import { type Reaction, reducer } from '../../../core/sim/define.ts';
+import { type Reaction, reducer } from '../../toolkit.ts';
 import { type PoolEvent, send } from './messages.ts';
 
 type Server = { readonly segments: number };

@@ -1,6 +1,6 @@
 /** Requests that share a connection must not get each other's responses. */
 
-import { broken, type Claim, type Step, situationAt } from '../../../core/sim/define.ts';
+import { broken, type Claim, type Step, situationAt } from '../../toolkit.ts';
 import { steps } from '../algorithm/messages.ts';
 
 export const ownResponse: Claim<null, Step<typeof steps, 'answer'>> = {

@@ -1,16 +1,7 @@
 /** A row for each socket with its states over time, below a row with the result of each request. */
 
-import { present } from '../../../core/base/assert.ts';
-import { count } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Pair, pageAt, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { count, eventsOfKind, pageAt, present, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { client, portsIn } from '../algorithm/client.ts';
 import { CLIENT, SERVER, stepsIn } from '../algorithm/messages.ts';
 

@@ -1,9 +1,6 @@
 /** The client's sockets, sorted by their state. */
 
-import { count } from '../../../core/base/words.ts';
-import { stateOf, type World } from '../../../core/sim/define.ts';
-import { cardsOf } from '../../../draw/scene/parts.ts';
-import type { Scene } from '../../../draw/scene/xy-chart/parts.ts';
+import { cardsOf, count, type Scene, stateOf, type World } from '../../toolkit.ts';
 import { client, portsIn } from '../algorithm/client.ts';
 import { CLIENT, SERVER, type SocketState } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

@@ -1,8 +1,7 @@
 /** Whether the sockets were enough. */
 
 import { say } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { count, type EndedRun, joined, type OutcomeTelling, type World } from '../../toolkit.ts';
 import { CLIENT, stepsIn } from '../algorithm/messages.ts';
 import { peakTimeWait, requestJobs, tellFailed } from './work.ts';
 

@@ -1,8 +1,8 @@
 /** Tells where each socket goes, and why a request finds none. */
 
 import { say, type Words } from '#say';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
+import { type AtStep, narration, type Telling } from '../../toolkit.ts';
 import { keepsOpen, reuses, timeWaitLength } from '../algorithm/client.ts';
 import type { Answer, messages, Shortage, steps } from '../algorithm/messages.ts';
 

@@ -1,4 +1,4 @@
-import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import { CLIENT, type messages, type steps } from '../algorithm/messages.ts';
 

@@ -1,21 +1,9 @@
 /** What the client is for: each of its requests gets an answer. */
 
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  type Job,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { stoppedJobs } from '../../common/stopped-jobs.ts';
+import type { EndedRun, Job, Measure, ProcessId, Tally, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, joined, stateIn } from '../../toolkit.ts';
 import { client, portsIn } from '../algorithm/client.ts';
 import { CLIENT, SERVER, stepAt, stepsIn } from '../algorithm/messages.ts';
 

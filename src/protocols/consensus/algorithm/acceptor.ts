@@ -1,7 +1,6 @@
 /** An acceptor promises, accepts and refuses. Both answers are on its disk before they leave (Paxos Made Simple, §2.5). */
 
-import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
-import { type ProcessId, type Reaction, reducer } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, type RuleChanges, reducer, rulesOver } from '../../toolkit.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';

@@ -1,7 +1,6 @@
 /** Ballots and their order. Multi-Paxos uses them too. */
 
-import { compareNames } from '../../../core/base/rank.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { compareNames, type ProcessId } from '../../toolkit.ts';
 
 /** Numbers of attempts: no two proposers share one, for equal rounds are put in order by name. */
 export type Ballot = { readonly round: number; readonly process: ProcessId };

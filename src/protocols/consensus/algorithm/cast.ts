@@ -1,5 +1,5 @@
 /** Who takes part: proposers `P1…`, acceptors `A1…`, learners `L1…`; the letter tells which is which. */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { ProcessId } from '../../toolkit.ts';
 
 export type Part = 'proposer' | 'acceptor' | 'learner';
 

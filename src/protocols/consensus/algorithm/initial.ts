@@ -1,9 +1,7 @@
 /** A start in the middle of Paxos: `initial A1 promised=5 accepted=X acceptedBallot=3`. */
 
-import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
-import type { ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { StateAccessors } from '../../../core/sim/define/kind.ts';
-import { type Json, type ProcessId, readFields, type Scenario } from '../../../core/sim/define.ts';
+import type { Json, Problem, ProcessId, Result, Scenario, StateAccessors, ViolatedClaim } from '../../toolkit.ts';
+import { fail, ok, readFields } from '../../toolkit.ts';
 import type { Acceptor } from './acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isBelow, isSame } from './ballot.ts';
 import { majorityOf, partOf, those } from './cast.ts';

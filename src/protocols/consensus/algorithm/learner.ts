@@ -1,7 +1,6 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
 
-import type { RuleChanges } from '../../../core/rules/rule.ts';
-import { chart, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, type ProcessId, type Reaction, type RuleChanges } from '../../toolkit.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';

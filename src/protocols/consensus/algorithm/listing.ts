@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { acceptPromises, keepsPromise, mayAccept, mayPromise, newPromise, storedBallot } from './acceptor.ts';
 import { adoptsValue, backsOff, keepsBallot, keepsReport, nextRound, ownIsRequested, replyCounts } from './proposer.ts';
 import { hasEnoughAccepts, hasEnoughPromises } from './quorum.ts';

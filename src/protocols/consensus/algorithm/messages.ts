@@ -1,5 +1,5 @@
 /** What clients, proposers, acceptors and learners say to each other (Lamport, Paxos Made Simple, 2001). */
-import { type EventsOf, message, type ProcessId, type TraceEvent, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, type TraceEvent, vocabularyOf } from '../../toolkit.ts';
 import { type Ballot, ballotText } from './ballot.ts';
 
 type InBallot = { readonly ballot: Ballot };

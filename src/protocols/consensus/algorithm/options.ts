@@ -1,5 +1,5 @@
 /** The knobs of Paxos, and whatever every process is started with. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { partOf } from './cast.ts';
 
 export const options = defineOptions({

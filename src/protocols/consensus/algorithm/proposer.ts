@@ -1,7 +1,6 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
 
-import { rulesOver } from '../../../core/rules/rule.ts';
-import { chart, drawWithin, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, drawWithin, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import type { Ballot } from './ballot.ts';
 import { those } from './cast.ts';
 import { type ConsensusEvent, type Of, type Proposal, send, step } from './messages.ts';

@@ -1,6 +1,6 @@
 /** How many acceptors each phase needs. */
 
-import { fewest, type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { type Part, those } from './cast.ts';
 
 const rule = rulesOver(({ rules }: { readonly rules: RuleChanges }) => rules, {

@@ -1,19 +1,7 @@
 /** What consensus promises in any case: one value, somebody's value, and why it cannot be otherwise. */
 
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type FoundStep,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, FoundStep, LiveWorld, ProcessId, Situation, Step } from '../../toolkit.ts';
+import { broken, PersistentVector, situationAt, stateOf } from '../../toolkit.ts';
 import { acceptor } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';

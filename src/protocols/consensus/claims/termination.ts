@@ -1,23 +1,18 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
 
-import { listOf, timeText } from '../../../core/base/words.ts';
-import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
-import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
+import type { Attempt, Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
 import {
+  boundedFrom,
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
+  listOf,
   stateOf,
-  type TraceEvent,
-  type TrueTime,
+  timeText,
   undecided,
+  unlessUnlucky,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { ballotText, isBelow } from '../algorithm/ballot.ts';
 import { majorityOf, partOf, those } from '../algorithm/cast.ts';
 import { learner } from '../algorithm/learner.ts';

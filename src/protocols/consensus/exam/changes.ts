@@ -1,7 +1,7 @@
 /** Changes of Paxos that somebody might propose. */
 
-import { type ExamChange, exam } from '../../../core/questions/exam.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { type ExamChange, exam } from '../../toolkit.ts';
 import { those } from '../algorithm/cast.ts';
 import { model, type PaxosState, startWith } from './model.ts';
 

@@ -1,7 +1,6 @@
 /** The exam questions of Paxos. */
 
-import { listOf } from '../../../core/base/words.ts';
-import { choicesOf, type ExamKind, exam } from '../../../core/questions/exam.ts';
+import { choicesOf, type ExamKind, exam, listOf } from '../../toolkit.ts';
 import { acceptPromises, mayAccept, mayPromise } from '../algorithm/acceptor.ts';
 import { ballotText, isBelow } from '../algorithm/ballot.ts';
 import { majorityOf } from '../algorithm/cast.ts';

@@ -1,11 +1,7 @@
 /** Paxos as an exam tells it: whom each Prepare and Accept reaches. */
 
-import { present } from '../../../core/base/assert.ts';
-import { compareNames, numberOf } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { choicesOf, type ExamAction, type ExamModel } from '../../../core/questions/exam.ts';
-import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, ExamModel, HeldRun, ProcessId, Waiting } from '../../toolkit.ts';
+import { choicesOf, compareNames, listOf, numberOf, present } from '../../toolkit.ts';
 import { type Acceptor, acceptor } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';

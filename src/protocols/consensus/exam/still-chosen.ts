@@ -1,8 +1,6 @@
 /** Which values can still be chosen? Those that some majority of acceptors reports as its highest. */
 
-import { present } from '../../../core/base/assert.ts';
-import { listOf } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/questions/exam.ts';
+import { exam, listOf, type Possibility, present } from '../../toolkit.ts';
 import { ballotText, compareBallots, isBelow, isSame } from '../algorithm/ballot.ts';
 import { majorityOf } from '../algorithm/cast.ts';
 import { proposer } from '../algorithm/proposer.ts';

@@ -1,14 +1,20 @@
 /** Each ballot as four bands, with the acceptors between the proposers. Clients and learners are on the cards. */
 
-import {
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../../draw/scene/parts.ts';
+import type {
+  Badge,
+  Inbox,
+  Phase,
+  PhaseReader,
+  PhaseTally,
+  RunSoFar,
+  Scenario,
+  Scene,
+  Send,
+  Trace,
+  TraceEvent,
+  World,
+} from '../../toolkit.ts';
+import { stateIn } from '../../toolkit.ts';
 import { acceptor } from '../algorithm/acceptor.ts';
 import { ballotText, isSame } from '../algorithm/ballot.ts';
 import { those } from '../algorithm/cast.ts';
@@ -91,7 +97,7 @@ function badgeOf(event: TraceEvent, run: RunSoFar): Badge | undefined {
   return step?.name === 'decide' ? { text: `${step.detail.value} won`, title: 'learn' } : undefined;
 }
 
-function tallyOf({ latest, heard }: Inbox, { processes }: Scenario): Tally | undefined {
+function tallyOf({ latest, heard }: Inbox, { processes }: Scenario): PhaseTally | undefined {
   const last = messageOf(latest);
   if (last?.type !== 'Promise' && last?.type !== 'Accepted') return undefined;
   const answers = heard.filter((send) => {

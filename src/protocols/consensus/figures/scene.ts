@@ -1,7 +1,7 @@
 /** Proposers on both sides of the acceptors: what each has promised and accepted, and the majority that chooses. */
 
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, clientCard, colored, type Group, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Group, ProcessId, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, colored, stateOf } from '../../toolkit.ts';
 import { type Acceptor, acceptor, durableFields } from '../algorithm/acceptor.ts';
 import { ballotText } from '../algorithm/ballot.ts';
 import { those } from '../algorithm/cast.ts';

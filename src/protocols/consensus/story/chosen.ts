@@ -1,6 +1,6 @@
 /** The values that are chosen, as an observer of all acceptors sees them. More than one is a violation. */
 
-import { changesIn, type ProcessId, type RunSoFar, type Scenario } from '../../../core/sim/define.ts';
+import { changesIn, type ProcessId, type RunSoFar, type Scenario } from '../../toolkit.ts';
 import { ballotText } from '../algorithm/ballot.ts';
 import { acceptsAtStart, valuesAtStart } from '../algorithm/initial.ts';
 import { flaws } from '../algorithm/listing.ts';

@@ -1,8 +1,7 @@
 /** How a run ends: which values are chosen. */
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
+import { type EndedRun, listOf, type OutcomeTelling, type Risk, statesIn, type World } from '../../toolkit.ts';
 import { acceptor } from '../algorithm/acceptor.ts';
 import { majorityOf, partOf } from '../algorithm/cast.ts';
 import { valuesAtStart } from '../algorithm/initial.ts';

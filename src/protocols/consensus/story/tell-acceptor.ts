@@ -1,9 +1,9 @@
 /** What an acceptor promises, refuses and accepts, and when that chooses a value. */
 
 import { say, type Words } from '#say';
-import { joined, lengthText, listOf } from '../../../core/base/words.ts';
-import { type AtStep, type MessageQuery, type ProcessId, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
+import type { AtStep, MessageQuery, ProcessId, Telling } from '../../toolkit.ts';
+import { joined, lengthText, listOf, stateIn } from '../../toolkit.ts';
 import { mayAccept, mayPromise, newPromise } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isBelow, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';

@@ -1,19 +1,10 @@
 /** The sentence of the moment: what a proposer may propose and why, and what it decides. */
 
 import { say } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  inReach,
-  narration,
-  type Occasion,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, AtStep, Occasion, Telling } from '../../toolkit.ts';
+import { count, inReach, joined, narration, stateIn, whyUnanswered } from '../../toolkit.ts';
 import { storedBallot } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';

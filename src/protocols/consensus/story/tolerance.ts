@@ -1,5 +1,5 @@
-import { majorityNeed, type ProcessId, reasonTable, type Scenario, type Tolerance } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
+import { majorityNeed, type ProcessId, reasonTable, type Scenario, type Tolerance } from '../../toolkit.ts';
 import { partOf, those } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 

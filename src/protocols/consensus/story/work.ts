@@ -1,19 +1,10 @@
 /** What a fault can change in Paxos, and what its processes wait for. */
 
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  inReach,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
 import { roleIn } from '../../common/leader.ts';
 import { currentOperation } from '../../common/retries.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, World } from '../../toolkit.ts';
+import { count, countMeasure, inReach, listOf, stateIn } from '../../toolkit.ts';
 import { ballotText } from '../algorithm/ballot.ts';
 import { those } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';

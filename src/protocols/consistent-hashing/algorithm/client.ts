@@ -1,5 +1,5 @@
 /** A client computes the owner of a key from the members that it last heard of, and asks that server directly. */
-import { type ClientState, type RuleChanges, retryingClient, rulesOver } from '../../../core/sim/define.ts';
+import { type ClientState, type RuleChanges, retryingClient, rulesOver } from '../../toolkit.ts';
 import { type messages, send } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
 import { type Change, hashOf, ownerAmong } from './placement.ts';

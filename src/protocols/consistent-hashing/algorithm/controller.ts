@@ -1,15 +1,6 @@
 /** The controller keeps the list of members, and changes it by one server at a time. It never sees a key. */
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type ProcessId,
-  type Prompt,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Prompt, Reaction } from '../../toolkit.ts';
+import { cancelTimer, Queue, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type HashingEvent, send, step } from './messages.ts';
 import { type HashingInput, isController, serversOf, setupOf } from './options.ts';
 import { type Change, movesOf, type Placement } from './placement.ts';

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { membersAreNew } from './client.ts';
 import { mayBegin } from './controller.ts';
 import { keysAreNew, stopsServing } from './server.ts';

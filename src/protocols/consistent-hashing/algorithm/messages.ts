@@ -1,6 +1,5 @@
 /** What the controller, servers and clients say to each other, and the steps that they record. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import type { Change } from './placement.ts';
 
 /** `requests` has the last write of each client. It moves with the key, so that a retry is not applied twice. */

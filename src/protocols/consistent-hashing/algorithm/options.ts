@@ -1,12 +1,5 @@
 /** What a scenario can choose: how keys are placed, and who is a member at first. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 import type { Change, Placement } from './placement.ts';
 
 export const options = defineOptions({

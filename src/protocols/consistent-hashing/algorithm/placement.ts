@@ -1,5 +1,5 @@
 /** Which server owns which hash. Every process computes this from the list of members alone. */
-import { hash, type ProcessId } from '../../../core/sim/define.ts';
+import { hash, type ProcessId } from '../../toolkit.ts';
 
 /** As many hashes as a circle has degrees. Real systems have 2³² or more. */
 export const SIZE = 360;

@@ -2,8 +2,7 @@
  * A server serves the keys whose hashes it owns. It hands them over in three steps: stop serving, send, and delete once
  * the new owner has stored them. All its state is on disk.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, reducer, rulesOver } from '../../../core/sim/define.ts';
+import { type Effect, PersistentMap, type ProcessId, type Reaction, reducer, rulesOver } from '../../toolkit.ts';
 import { type Entry, type HashingEvent, type Of, send, step } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
 import {

@@ -1,14 +1,6 @@
 /** What a move must not break. Both claims hold under any crashes, losses and delays. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Step,
-  situationAt,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, ProcessId, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt, stateOf } from '../../toolkit.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { FIRST_KEYS, FIRST_VALUE, SIZE } from '../algorithm/placement.ts';
 import { entriesOf, server, serves } from '../algorithm/server.ts';

@@ -1,15 +1,7 @@
 /** The ring of hashes, coloured by who serves them, with the keys and the servers at their places. */
 
-import { type ProcessId, type RunSoFar, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Arc,
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Arc, Card, Cell, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateIn, statesIn } from '../../toolkit.ts';
 import { type Controller, controller } from '../algorithm/controller.ts';
 import { lastStep } from '../algorithm/messages.ts';
 import { FIRST_VALUE, hashOf, ownerAmong, percentOf, positionsOf, SIZE } from '../algorithm/placement.ts';

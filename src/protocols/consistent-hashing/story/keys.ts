@@ -1,5 +1,5 @@
 /** Which keys move, and which writes are lost. */
-import { type ProcessId, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { type ProcessId, statesIn, type Trace, type World } from '../../toolkit.ts';
 import type { Controller } from '../algorithm/controller.ts';
 import { changeText, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { hashOf, ownerAmong, percentOf } from '../algorithm/placement.ts';

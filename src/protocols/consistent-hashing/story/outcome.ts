@@ -1,8 +1,8 @@
 /** Whether every key is served with its last value, and how evenly. */
 
 import { say, type Words } from '#say';
-import { capitalized, count, separated } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import type { OutcomeTelling, RunSoFar, World } from '../../toolkit.ts';
+import { capitalized, count, separated, statesIn } from '../../toolkit.ts';
 import type { Entry } from '../algorithm/messages.ts';
 import { keysText } from '../algorithm/messages.ts';
 import { FIRST_KEYS, percentOf } from '../algorithm/placement.ts';

@@ -1,16 +1,8 @@
 /** The sentence of the moment: which keys move, and why. */
 
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtEvent, AtStep, ProcessId, Telling } from '../../toolkit.ts';
+import { listOf, narration, stateIn, statesIn } from '../../toolkit.ts';
 import { controller, mayBegin } from '../algorithm/controller.ts';
 import {
   type Access,

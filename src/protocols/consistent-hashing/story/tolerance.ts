@@ -1,4 +1,4 @@
-import { isServer, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { isServer, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
 import { server, stopsServing } from '../algorithm/server.ts';

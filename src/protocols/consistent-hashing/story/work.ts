@@ -1,26 +1,20 @@
 /** The work of the store: to answer clients, to carry out changes of servers, and to serve every hash. */
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
+import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
+import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Tally, Wait, Work, World } from '../../toolkit.ts';
 import {
   countMeasure,
   eventsOfKind,
   harmMeasure,
   isCut,
-  type Job,
-  type Measure,
+  joined,
+  listOf,
   operationWork,
-  type ProcessId,
-  type RunSoFar,
   stateIn,
   statesIn,
-  type Tally,
   tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
-import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+} from '../../toolkit.ts';
 import { controller } from '../algorithm/controller.ts';
 import { changeText, stepsIn } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';

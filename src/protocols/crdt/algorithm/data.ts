@@ -1,6 +1,5 @@
 /** What a replica holds: one object of each type. An update is prepared at its origin, and then applied everywhere. */
-import { unreachable } from '../../../core/base/assert.ts';
-import { NO_CHANGES, type OperationInput } from '../../../core/sim/define.ts';
+import { NO_CHANGES, type OperationInput, unreachable } from '../../toolkit.ts';
 import { type Counter, counted, mergeCounters } from './types/counter.ts';
 import { combine, covers, type Letter, type Stamp, type Tag, type Vector } from './types/ids.ts';
 import { mergeSets, type OrSet, union, without } from './types/or-set.ts';

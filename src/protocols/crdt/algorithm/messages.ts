@@ -1,15 +1,7 @@
 /** What clients and replicas say to each other, and the steps that replicas record. */
 
-import { listOf } from '../../../core/base/words.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import {
-  type EventsOf,
-  message,
-  type OperationInput,
-  operationText,
-  type ProcessId,
-  vocabularyOf,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, OperationInput, ProcessId } from '../../toolkit.ts';
+import { clockText, listOf, message, operationText, vocabularyOf } from '../../toolkit.ts';
 import type { Data, Update } from './data.ts';
 import { hasCounts } from './types/counter.ts';
 import { type Tag, tagText, type Vector } from './types/ids.ts';

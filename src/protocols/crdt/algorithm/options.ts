@@ -1,6 +1,6 @@
 /** What a scenario can choose: how updates travel, and what clients ask. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { OptionsOf, OwnOperation, ProcessInput } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 import { MAX_CHARACTERS } from './data.ts';
 
 export const SHAPIRO = 'Shapiro, Preguiça, Baquero, Zawirski 2011';

@@ -1,14 +1,6 @@
 /** A replica answers its clients at once, and tells the others afterwards: by its whole state, or by the operation. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  weigh,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { PersistentMap, reducer, rulesOver, startTimer, weigh } from '../../toolkit.ts';
 import { apply, type Data, emptyData, isSameState, markSeen, merge, prepare, type Update } from './data.ts';
 import { type CrdtEvent, type Of, send, step } from './messages.ts';
 import type { CrdtInput } from './options.ts';

@@ -1,7 +1,6 @@
 /** Values and changes as the page says them. */
 
-import { unreachable } from '../../../core/base/assert.ts';
-import { abridged, listOf } from '../../../core/base/words.ts';
+import { abridged, listOf, unreachable } from '../../toolkit.ts';
 import type { Change, Data, Update } from './data.ts';
 import { counterValue, hasCounts } from './types/counter.ts';
 import { type Tag, tagText } from './types/ids.ts';

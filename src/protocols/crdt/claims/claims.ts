@@ -1,22 +1,17 @@
 /** Strong eventual consistency, and what the set and causal delivery promise besides. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Step, TrueTime } from '../../toolkit.ts';
 import {
   allConnected,
   broken,
-  type Claim,
-  type EventId,
   highestOf,
-  type LiveWorld,
-  type ProcessId,
-  type Step,
+  PersistentMap,
+  PersistentVector,
   situationAt,
   stateOf,
-  type TrueTime,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { isSameState, type Update } from '../algorithm/data.ts';
 import { steps, updateText } from '../algorithm/messages.ts';
 import { SHAPIRO } from '../algorithm/options.ts';

@@ -1,9 +1,6 @@
 /** What each type must keep of the updates that a replica has applied. Replicas can agree and still have lost one. */
-import { countWhile } from '../../../core/base/count-while.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { count } from '../../../core/base/words.ts';
-import { broken, type Claim, type EventId, type Step, stateOf, undecided } from '../../../core/sim/define.ts';
+import type { Claim, EventId, Step } from '../../toolkit.ts';
+import { broken, count, countWhile, PersistentMap, PersistentVector, stateOf, undecided } from '../../toolkit.ts';
 import type { Data, Update } from '../algorithm/data.ts';
 import type { steps } from '../algorithm/messages.ts';
 import { SHAPIRO } from '../algorithm/options.ts';

@@ -1,16 +1,17 @@
 /** Each replica shows the objects that the workload uses, the updates that it has seen, and its hold-back queue. */
-import { abridged, listOf } from '../../../core/base/words.ts';
-import { type EventId, type RunSoFar, type Scenario, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Group,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  Cell,
+  ClientOperation,
+  EventId,
+  Group,
+  Row,
+  RunSoFar,
+  Scenario,
+  Scene,
+  World,
+} from '../../toolkit.ts';
+import { abridged, cardsOf, clientCard, listOf, stateIn, stateOf } from '../../toolkit.ts';
 import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
 import { payloadAt, requestText } from '../algorithm/messages.ts';
 import { hasApplied, isSame, type Replica, replica, updatesKey } from '../algorithm/replica.ts';

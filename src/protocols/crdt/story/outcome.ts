@@ -1,9 +1,8 @@
 /** Whether the replicas agree at the end, and whether the result is the one that their clients asked for. */
 
 import { say } from '#say';
-import { count } from '../../../core/base/words.ts';
-import { type EndedRun, livingStates, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
+import { count, type EndedRun, livingStates, type OutcomeTelling, type World } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';

@@ -1,8 +1,7 @@
 /** The sentence for a merge: which rule has joined the two states, and with what result. */
 
 import { say } from '#say';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { type AtStep, type EventId, stateOf, type Telling } from '../../../core/sim/define.ts';
+import { type AtStep, clockText, type EventId, stateOf, type Telling } from '../../toolkit.ts';
 import { areConcurrent, type Data, emptyData, type Update } from '../algorithm/data.ts';
 import { type Merged, stepsIn } from '../algorithm/messages.ts';
 import { isSame, replica } from '../algorithm/replica.ts';

@@ -1,14 +1,7 @@
 /** The sentence of the moment: what a replica does with an update, and what follows. */
 import { say, type Words } from '#say';
-import { joined, listOf, separated } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type MessageQuery,
-  narration,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, MessageQuery, Telling } from '../../toolkit.ts';
+import { joined, listOf, narration, separated, stateIn } from '../../toolkit.ts';
 import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
 import {
   type Carried,

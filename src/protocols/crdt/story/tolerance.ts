@@ -1,8 +1,8 @@
 /** Replicas work alone, and each sync brings what one of them lacks. */
 
 import { say } from '#say';
-import { independentReplicas, statesIn, type Tolerance, type World } from '../../../core/sim/define.ts';
 import { replicaReasons } from '../../common/replica-tolerance.ts';
+import { independentReplicas, statesIn, type Tolerance, type World } from '../../toolkit.ts';
 import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { comparesTags } from '../algorithm/types/or-set.ts';

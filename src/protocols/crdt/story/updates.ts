@@ -1,5 +1,5 @@
 /** The latest updates and the latest merge, for sentences and the scene. */
-import { type MessageQuery, type ProcessState, stateOf, type Trace } from '../../../core/sim/define.ts';
+import { type MessageQuery, type ProcessState, stateOf, type Trace } from '../../toolkit.ts';
 import type { Data, Update } from '../algorithm/data.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';

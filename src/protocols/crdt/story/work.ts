@@ -1,19 +1,9 @@
 /** The work of the replicas: to answer clients, and to spread each update. */
-import {
-  harmMeasure,
-  livingStates,
-  operationJobs,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+
 import { finalValue, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { harmMeasure, livingStates, operationJobs, operationWork, statesIn } from '../../toolkit.ts';
 import type { Update } from '../algorithm/data.ts';
 import { payloadAt, requestText, stepsIn, updateText } from '../algorithm/messages.ts';
 import { hasApplied, type Replica, replica } from '../algorithm/replica.ts';

@@ -1,6 +1,5 @@
 /** What a resolver remembers, and for how long. Times are µs on its monotonic clock. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Micros, type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import { type Micros, PersistentMap, type ProcessId, rulesOver } from '../../toolkit.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import type { Answer, Referral } from './messages.ts';
 import type { DnsInput } from './options.ts';

@@ -1,5 +1,5 @@
 /** Who takes part: resolvers `R1…`, and a name server for each step of a lookup: the root, `com`, and the authority. */
-import type { Cast, ProcessId } from '../../../core/sim/define.ts';
+import type { Cast, ProcessId } from '../../toolkit.ts';
 
 export const ROOT = 'root';
 export const TOP_LEVEL = 'com';

@@ -1,6 +1,5 @@
 /** A client: it reads names through its resolver, and changes them at the authority. */
-import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, type RuleChanges, retryingClient } from '../../../core/sim/define.ts';
+import { type ProcessId, present, type RuleChanges, retryingClient } from '../../toolkit.ts';
 import { AUTHORITY, isResolver } from './cast.ts';
 import { type messages, send } from './messages.ts';
 import { repeatsQuery } from './resolver.ts';

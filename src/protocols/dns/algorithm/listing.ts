@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { absenceExpires, addressExpires, answerIsValid, referralIsValid } from './cache.ts';
 import { repeatsQuery, replyCounts, triesAgain } from './resolver.ts';
 

@@ -1,6 +1,5 @@
 /** What clients ask resolvers, and resolvers the name servers. */
-import { msText } from '../../../core/base/words.ts';
-import { type ClockReading, type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type ClockReading, type EventsOf, message, msText, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** A client's question; `request` counts those of one client from 1. */
 export type Lookup = { readonly request: number; readonly name: string };

@@ -1,7 +1,6 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Result } from '../../../core/base/result.ts';
-import { type Json, kind, type Reaction, readTexts, reducer, stateIn, type World } from '../../../core/sim/define.ts';
+import type { Json, Reaction, Result, World } from '../../toolkit.ts';
+import { kind, PersistentMap, readTexts, reducer, stateIn } from '../../toolkit.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';

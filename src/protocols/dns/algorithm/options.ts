@@ -1,5 +1,5 @@
 /** The options of name resolution, and what every process is started with. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 
 const HOUR = 3_600_000 * MS;

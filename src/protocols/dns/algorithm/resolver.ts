@@ -2,9 +2,7 @@
  * A recursive resolver: it asks from the root down to the authority on behalf of its clients, and caches what it learns
  * (RFC 1034 §5.3.3). Its cache is in memory: after a crash it asks again.
  */
-import { own } from '../../../core/base/own.ts';
-import { ok } from '../../../core/base/result.ts';
-import { cancelTimer, kind, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, kind, ok, own, type ProcessId, type Reaction, reducer, startTimer } from '../../toolkit.ts';
 import { type Cache, cachedAnswer, EMPTY_CACHE, nearestServer, rule, withAnswer, withReferral } from './cache.ts';
 import { type Answer, type Of, send, step } from './messages.ts';
 import { readZone } from './name-server.ts';

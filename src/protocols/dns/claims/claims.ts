@@ -1,24 +1,18 @@
 /** What the time to live promises, and that every lookup ends. */
 
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { inMs } from '../../../core/base/words.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../toolkit.ts';
 import {
   allConnected,
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
   highestOf,
-  type LiveWorld,
+  inMs,
   lowestOf,
-  type ProcessId,
-  type Situation,
-  type Step,
-  type TrueTime,
+  PersistentMap,
+  present,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { isResolver } from '../algorithm/cast.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 

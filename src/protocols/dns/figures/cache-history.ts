@@ -1,14 +1,6 @@
 /** What resolvers held and when, against what the authority said: read from the trace, for drawing and for counting. */
-import type { Writable } from '../../../core/base/writable.ts';
-import {
-  changesIn,
-  type EventId,
-  type ProcessId,
-  type Scan,
-  type Scenario,
-  type Trace,
-  type TrueTime,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime, Writable } from '../../toolkit.ts';
+import { changesIn } from '../../toolkit.ts';
 import { willExpire } from '../algorithm/cache.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { flaws } from '../algorithm/listing.ts';

@@ -1,8 +1,7 @@
 /** What each resolver had in its cache and when, under what the authority said: bars over time. */
 
-import type { RunSoFar, TrueTime, World } from '../../../core/sim/define.ts';
-import { pageAt, type Scene, scanSince, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
-import { spaced } from '../../../draw/scene/xy-chart/thinned.ts';
+import type { RunSoFar, Scene, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { pageAt, scanSince, spaced, tiles, timeAxis } from '../../toolkit.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { type Edition, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 

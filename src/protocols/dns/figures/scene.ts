@@ -1,14 +1,7 @@
 /** Clients, their resolver with its cache, and the name servers from the root down to the authority. */
 
-import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, ClientOperation, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateIn, stateOf } from '../../toolkit.ts';
 import { cachedAnswer } from '../algorithm/cache.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from '../algorithm/cast.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

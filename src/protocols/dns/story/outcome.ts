@@ -1,9 +1,9 @@
 /** How a run ended for the clients that looked names up. */
 
 import { say } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, Risk, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { EndedRun, OutcomeTelling, Risk, RunSoFar, World } from '../../toolkit.ts';
+import { count, joined } from '../../toolkit.ts';
 import { addressExpires, answerIsValid } from '../algorithm/cache.ts';
 import { AUTHORITY, isResolver } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,24 +1,11 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
 
 import { say, type Words } from '#say';
-import { joined, secondsText } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  type Trace,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { endsOf, hasArrived } from '../../../story/find-messages.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, AtStep, EventId, MessageQuery, Occasion, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { endsOf, hasArrived, joined, narration, secondsText, whyUnanswered, withStatus } from '../../toolkit.ts';
 import { addressExpires, answerIsValid, referralIsValid } from '../algorithm/cache.ts';
 import { AUTHORITY, ROOT } from '../algorithm/cast.ts';
 import { lastStep, type messages, payloadAt, type RecordDetail, type steps, stepsIn } from '../algorithm/messages.ts';

@@ -1,4 +1,4 @@
-import { durationsOnly, isServer, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { durationsOnly, isServer, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { absenceExpires, addressExpires } from '../algorithm/cache.ts';
 import { AUTHORITY, isResolver } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';

@@ -1,26 +1,10 @@
 /** Lookups and changes should be answered. "No such name" is an answer. */
 
 import { say, type Words } from '#say';
-import { timeText } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  eventsOfKind,
-  harmMeasure,
-  inReach,
-  type Job,
-  operationJobs,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../../common/recent-history.ts';
 import { diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
+import type { Job, ProcessId, RunResult, RunSoFar, Tally, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, eventsOfKind, harmMeasure, inReach, operationJobs, stateIn, timeText } from '../../toolkit.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { lastReceived, lastSent, stepsIn } from '../algorithm/messages.ts';
 import { replyCounts, resolver } from '../algorithm/resolver.ts';

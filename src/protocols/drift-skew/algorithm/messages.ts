@@ -1,6 +1,6 @@
 /** What a process tells its neighbour, and what it records of its clock; µs. */
-import { inMs, timeText } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import type { EventsOf, ProcessId, WithReading } from '../../toolkit.ts';
+import { inMs, message, timeText, vocabularyOf } from '../../toolkit.ts';
 
 /** The clock's reading, and the interval that true time lies in if the clock keeps its promise. */
 export type Reading = { readonly wall: number; readonly earliest: number; readonly latest: number };

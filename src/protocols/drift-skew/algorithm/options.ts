@@ -1,5 +1,5 @@
 /** The knobs: how often a process reads its clock, and what it believes about it. Durations in µs. */
-import { defineOptions, MS, type OptionsOf } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf } from '../../toolkit.ts';
 
 export const options = defineOptions({
   interval: {

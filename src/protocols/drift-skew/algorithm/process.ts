@@ -1,12 +1,5 @@
 /** A process that reads its clock again and again, says between which two times it must be, and tells a neighbour. */
-import {
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import { type ProcessId, type ProcessInput, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type DriftEvent, type Reading, send, step } from './messages.ts';
 import type { DriftOptions } from './options.ts';
 

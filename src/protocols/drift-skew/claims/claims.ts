@@ -1,14 +1,6 @@
 /** What an interval around a reading promises, and what timers do on a clock that runs wrong. */
-import { inMs } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Situation,
-  type Step,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, ProcessId, Situation, Step } from '../../toolkit.ts';
+import { broken, inMs, stateOf } from '../../toolkit.ts';
 import { detailOf, type Reading, type steps } from '../algorithm/messages.ts';
 import { driftProcess, slackOf } from '../algorithm/process.ts';
 

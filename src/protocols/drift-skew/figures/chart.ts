@@ -1,10 +1,7 @@
 /** How far each clock is off, how fast it drifts, and what its process believes. */
 
-import { type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { signed } from '../../../draw/scene/clocks/clock-track.ts';
-import { pointAt } from '../../../draw/scene/clocks/course.ts';
-import { clocksScene } from '../../../draw/scene/clocks/scene.ts';
-import type { Scene, XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { clocksScene, pointAt, signed, stateOf } from '../../toolkit.ts';
 import { driftProcess, uncertainty } from '../algorithm/process.ts';
 
 export function clocksChart(world: World, run: RunSoFar): Scene {

@@ -1,15 +1,16 @@
 /** How long each timer really took, and what the clock read when it fired. */
-import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
+import type { ProcessId, RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
 import {
-  type ProcessId,
-  type RunSoFar,
+  lengthText,
+  listOf,
+  outagesOf,
+  pageAt,
   statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
+  tiles,
+  timeAxis,
+  timeText,
   withStatus,
-} from '../../../core/sim/define.ts';
-import { outagesOf, pageAt, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+} from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { driftProcess } from '../algorithm/process.ts';
 

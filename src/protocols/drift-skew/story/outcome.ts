@@ -1,20 +1,7 @@
 /** How far the clocks are apart at the end, and whether a reading was further off than allowed for. */
 import { say, type Words } from '#say';
-import { joined, lengthText } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Fault,
-  isOriginal,
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  statesIn,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import type { EndedRun, Fault, OutcomeTelling, Risk, RunSoFar, Scenario, Telling, World } from '../../toolkit.ts';
+import { amount, isOriginal, joined, lengthText, stateIn, statesIn } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { driftProcess, errorOf, uncertainty } from '../algorithm/process.ts';
 import { misses, surelyWrong, withinBand } from '../claims/claims.ts';

@@ -1,8 +1,7 @@
 /** Tells how far a clock is off, and whether its process allows for that. */
 
 import { say } from '#say';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import { type AtStep, amount, narration, type Telling } from '../../toolkit.ts';
 import type { messages, Reading, steps } from '../algorithm/messages.ts';
 import { errorOf } from '../algorithm/process.ts';
 import { misses } from '../claims/claims.ts';

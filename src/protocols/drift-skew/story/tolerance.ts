@@ -1,6 +1,6 @@
 /** What a server's error bound depends on: its own clock, and no message. */
 import { say } from '#say';
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { misses } from '../claims/claims.ts';
 import { optionsIn, tellExcess } from './outcome.ts';

@@ -1,16 +1,8 @@
 /** Each server reads its own clock, and needs no other for that. */
 
-import {
-  countMeasure,
-  type EndedRun,
-  harmMeasure,
-  type Measure,
-  timeMeasure,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Measure, Work, World } from '../../toolkit.ts';
+import { amount, countMeasure, harmMeasure, timeMeasure } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { misses } from '../claims/claims.ts';
 

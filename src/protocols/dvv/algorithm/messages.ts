@@ -1,6 +1,6 @@
 /** What clients, replicas and their gossip say. Three encodings of one causality travel side by side. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, type RuleChanges, vocabularyOf } from '../../../core/sim/define.ts';
+import type { EventsOf, ProcessId, RuleChanges } from '../../toolkit.ts';
+import { count, listOf, message, vocabularyOf } from '../../toolkit.ts';
 import { showVector, type Vector } from './vectors.ts';
 
 /** One written value with its stamp. */

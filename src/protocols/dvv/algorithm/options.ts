@@ -1,5 +1,5 @@
 /** What a scenario can choose: the encodings that run side by side, and how often replicas gossip. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   stamps: {

@@ -1,14 +1,6 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import {
-  drawWithin,
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-  weigh,
-} from '../../../core/sim/define.ts';
+import { drawWithin, type Effect, type ProcessId, type Reaction, reducer, startTimer, weigh } from '../../toolkit.ts';
 import {
   answering,
   type Each,

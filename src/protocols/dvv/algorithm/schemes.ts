@@ -1,5 +1,5 @@
 /** Three ways to stamp versions so that replicas can tell an overwritten one from a concurrent one. */
-import { type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import type { KeyState, Put, SchemeId, Version } from './messages.ts';
 import { dominates, isBelow, join, type Vector, withEntry } from './vectors.ts';
 

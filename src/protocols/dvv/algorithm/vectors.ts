@@ -1,5 +1,5 @@
 /** Version vectors as values: join, comparison, one entry more. */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { ProcessId } from '../../toolkit.ts';
 
 /** Counters by replica or client; zeros left out. */
 export type Vector = Readonly<Record<ProcessId, number>>;

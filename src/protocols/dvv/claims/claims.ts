@@ -1,6 +1,5 @@
 /** What the stamps that answer clients promise, and what the others get wrong beside them. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type Situation, type Step } from '../../../core/sim/define.ts';
+import { broken, type Claim, PersistentMap, type Situation, type Step } from '../../toolkit.ts';
 import type { steps } from '../algorithm/messages.ts';
 import { type History, judge, type Mistake, noHistory } from './history.ts';
 

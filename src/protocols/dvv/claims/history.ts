@@ -3,8 +3,7 @@
  * A write knows what its writer had been shown of the key, and all that those writes knew.
  */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
+import { type EventId, PersistentMap, type ProcessId, type TraceEvent } from '../../toolkit.ts';
 import { type Basis, type Each, type Held, type SchemeId, type StateDetail, stepOf } from '../algorithm/messages.ts';
 
 const SCHEMES: readonly SchemeId[] = ['dotted', 'server', 'client'];

@@ -1,19 +1,17 @@
 /** The values of one key at each replica, each with its dot and its vector, and what each client has read. */
 
-import { count } from '../../../core/base/words.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
-import {
-  type ClientState,
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  Cell,
+  ClientState,
+  EventId,
+  ProcessId,
+  ProcessState,
+  RunSoFar,
+  Scene,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, clientCard, clockText, count, isUnchanged, stateOf, statesIn } from '../../toolkit.ts';
 import {
   answering,
   type KeyState,

@@ -1,7 +1,6 @@
 /** How long the vectors have become, with a counter for each replica and with one for each client. */
-import { joined } from '../../../core/base/words.ts';
-import type { RunSoFar, World } from '../../../core/sim/define.ts';
-import { type Pair, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { joined, tiles, timeAxis } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { heldIn } from '../claims/history.ts';
 

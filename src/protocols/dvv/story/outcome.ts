@@ -1,8 +1,8 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
 import { say } from '#say';
-import { type EndedRun, livingStates, type OutcomeTelling, type Risk, type World } from '../../../core/sim/define.ts';
 import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, type Risk, type World } from '../../toolkit.ts';
 import { valuesText } from '../algorithm/messages.ts';
 import { heldAt, replica } from '../algorithm/replica.ts';
 import { nextDot, replaces } from '../algorithm/schemes.ts';

@@ -1,16 +1,9 @@
 /** The sentence of the moment: which values a write replaces, and which stay as its siblings. */
 import { say, type Words } from '#say';
-import {
-  type AtStep,
-  type FoundMessage,
-  type FoundStep,
-  type MessageQuery,
-  narration,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { AtStep, FoundMessage, FoundStep, MessageQuery, Telling } from '../../toolkit.ts';
+import { narration, partitionedLinks } from '../../toolkit.ts';
 import {
   type Basis,
   type Get,

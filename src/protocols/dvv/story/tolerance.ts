@@ -1,6 +1,6 @@
 import { say } from '#say';
-import { independentReplicas, statesIn, type Tolerance, type World } from '../../../core/sim/define.ts';
 import { replicaReasons } from '../../common/replica-tolerance.ts';
+import { independentReplicas, statesIn, type Tolerance, type World } from '../../toolkit.ts';
 import { replica } from '../algorithm/replica.ts';
 import { countsByReplica, keepsDot, vectorPerValue } from '../algorithm/schemes.ts';
 import { replicationOf, survivorsAgree } from './work.ts';

@@ -1,19 +1,9 @@
 /** The work of the replicas: to answer clients, and to spread each write. */
-import { abridged } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  harmMeasure,
-  livingStates,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+
 import { finalValue, type Progress, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
+import type { EndedRun, ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { abridged, harmMeasure, livingStates, operationWork } from '../../toolkit.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
 import { heldAt, type Replica, replica } from '../algorithm/replica.ts';
 import { judge, noHistory } from '../claims/history.ts';

@@ -1,5 +1,5 @@
 /** Both algorithms as the page lists them, their usual mistakes, and their flaw. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { asks, yields } from './bully.ts';
 import { SOURCE } from './options.ts';
 import { objects, passesOn, wins } from './ring.ts';

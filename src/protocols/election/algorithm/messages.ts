@@ -1,5 +1,5 @@
 /** The messages of Bully and of the ring. The routine ones only detect crashes, and textbooks do not count them. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 type Empty = Record<string, never>;
 export type Named = { readonly id: ProcessId };

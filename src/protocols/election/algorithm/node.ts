@@ -1,5 +1,5 @@
 /** One statechart for both algorithms. `candidate` and `waiting` are Bully's states, `participant` is the ring's. */
-import { chart } from '../../../core/sim/define.ts';
+import { chart } from '../../toolkit.ts';
 import { announce, answer, askHigher, noteAnswer, remind, yields } from './bully.ts';
 import { type NodeEvent, type Of, send, step } from './messages.ts';
 import {

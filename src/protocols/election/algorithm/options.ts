@@ -1,5 +1,5 @@
 /** The options of the two election algorithms. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE = 'Coulouris, Dollimore, Kindberg, Blair 2012, §15.3';
 

@@ -2,7 +2,7 @@
  * The ring election of Chang and Roberts (1979). They assume no crashes. Here each hop is acknowledged, and a
  * successor that stays silent is skipped, as in Tanenbaum and van Steen's ring.
  */
-import { cancelTimer, type ProcessId, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type ProcessId, startTimer } from '../../toolkit.ts';
 import { type Hop, type Of, type Round, send, step } from './messages.ts';
 import { counted, type Next, type Node, rule, waitOf, withLeader } from './state.ts';
 

@@ -1,7 +1,6 @@
 /** What a process knows. Its rank is the number in its name. */
 
-import { byRank } from '../../../core/base/rank.ts';
-import { type Effect, type Micros, MS, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { byRank, type Effect, type Micros, MS, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { step } from './messages.ts';
 import { type Input, SOURCE } from './options.ts';
 

@@ -1,20 +1,7 @@
 /** What an election promises: one leader, and in the end the highest living process. */
 
-import { byRank } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  MS,
-  type ProcessId,
-  type Situation,
-  stateOf,
-  type TraceEvent,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, ProcessId, Situation, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { broken, byRank, listOf, MS, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { node } from '../algorithm/node.ts';
 import { SOURCE } from '../algorithm/options.ts';
 import { waitsPerElection } from '../algorithm/state.ts';

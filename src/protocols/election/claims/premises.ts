@@ -1,5 +1,5 @@
 /** Both algorithms take silence for a crash. That is right only while every answer comes in time. */
-import type { EventId, LiveWorld, TraceEvent } from '../../../core/sim/define.ts';
+import type { EventId, LiveWorld, TraceEvent } from '../../toolkit.ts';
 
 export interface Timing {
   /** The latest fault, until its effect shows that it is harmless. */

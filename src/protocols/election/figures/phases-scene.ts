@@ -1,8 +1,7 @@
 /** Every message of an election, wave by wave. Of the routine ones, only pings to a crashed leader are drawn. */
 
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
+import type { Badge, Phase, PhaseReader, RunSoFar, Scenario, Scene, Send, TraceEvent, World } from '../../toolkit.ts';
+import { isInForce } from '../../toolkit.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { scene } from './scene.ts';
 

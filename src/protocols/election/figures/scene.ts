@@ -1,7 +1,7 @@
 /** Whom each process takes for the leader, and where it stands in the election. */
 
-import { livingStates, type ProcessId, type RunSoFar, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, livingStates } from '../../toolkit.ts';
 import { node } from '../algorithm/node.ts';
 import type { Node } from '../algorithm/state.ts';
 

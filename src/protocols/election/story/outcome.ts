@@ -1,18 +1,9 @@
 /** Who leads at the end, and what the election has cost. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  livingStates,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { hasSince, isDownAtEnd } from '../../common/recent-history.ts';
+import type { EndedRun, OutcomeTelling, ProcessId, Risk, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, joined, listOf, livingStates } from '../../toolkit.ts';
 import { asks, yields } from '../algorithm/bully.ts';
 import { node } from '../algorithm/node.ts';
 import { objects, passesOn, wins } from '../algorithm/ring.ts';

@@ -1,18 +1,8 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
 
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type FocusSpec,
-  livingStates,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { listOf, livingStates, narration, stateIn } from '../../toolkit.ts';
 import { asks, yields } from '../algorithm/bully.ts';
 import type { messages, Named, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

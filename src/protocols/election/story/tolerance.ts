@@ -1,15 +1,7 @@
 /** Silence starts an election. */
 import { say } from '#say';
-import { byRank } from '../../../core/base/rank.ts';
-import { timeText } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type Incident,
-  type ProcessId,
-  reasonTable,
-  type Tolerance,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { Incident, ProcessId, Tolerance } from '../../toolkit.ts';
+import { byRank, eventsOfKind, reasonTable, timeText, withStatus } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { leadersAmong, runningNodes } from './work.ts';
 

@@ -2,26 +2,20 @@
 
 import { say } from '#say';
 import { lastLeader, nobody } from '#strings/common-cluster.ts';
-import { byRank } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
+import { roleIn } from '../../common/leader.ts';
+import { outageJobs } from '../../common/outages.ts';
+import type { ProcessId, RunResult, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
 import {
+  byRank,
   countMeasure,
   eventsOfKind,
   inReach,
+  listOf,
   livingStates,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
   stateIn,
-  type Trace,
   timeMeasure,
-  type Wait,
-  type Work,
-  type World,
   withStatus,
-} from '../../../core/sim/define.ts';
-import { roleIn } from '../../common/leader.ts';
-import { outageJobs } from '../../common/outages.ts';
+} from '../../toolkit.ts';
 import { node } from '../algorithm/node.ts';
 import { higherThan, type Node } from '../algorithm/state.ts';
 

@@ -1,6 +1,5 @@
 /** One replica's content: a row of slots, each with a record or a hole. */
-import type { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { PersistentVector, ProcessId } from '../../toolkit.ts';
 
 /** `client` and `request` are the unique id by which a reader recognizes a duplicate (§2.7.2). */
 export type FileRecord = { readonly client: ProcessId; readonly request: number; readonly text: string };

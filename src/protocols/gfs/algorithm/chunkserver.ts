@@ -1,15 +1,6 @@
 /** A chunkserver stores one replica. While it holds the lease it is the primary, and picks each record's offset. */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  andThen,
-  cancelTimer,
-  chart,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, WithReading } from '../../toolkit.ts';
+import { andThen, cancelTimer, chart, PersistentVector, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Chunk, type FileRecord, isSame, NO_REPLICA, slotsOf } from './chunk.ts';
 import { type GfsEvent, type Lease, type Mutation, type Of, type Refusal, send, step } from './messages.ts';
 import { type GfsInput, masterOf, PAPER, type Settings } from './options.ts';

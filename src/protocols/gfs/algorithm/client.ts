@@ -1,16 +1,6 @@
 /** The client library: it caches the chunk's locations, pushes data, asks the primary, and retries (§3.1). */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  step as anyStep,
-  chart,
-  invoke,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { OperationInput, ProcessId, Reaction } from '../../toolkit.ts';
+import { step as anyStep, chart, invoke, present, Queue, respond, startTimer } from '../../toolkit.ts';
 import { type FileRecord, sift } from './chunk.ts';
 import { type GfsEvent, type Locations, type Of, send, step } from './messages.ts';
 import { type GfsInput, masterOf, type Settings } from './options.ts';

@@ -1,14 +1,6 @@
 /** The master knows where the chunk is, and leases it to one replica at a time. No record passes through it. */
-import {
-  chart,
-  type Effect,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
+import { chart, rulesOver, startTimer } from '../../toolkit.ts';
 import { type GfsEvent, type Lease, type Locations, type Of, type Report, send, step } from './messages.ts';
 import { type GfsInput, PAPER, type Settings, serversOf } from './options.ts';
 

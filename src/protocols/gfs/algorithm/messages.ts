@@ -1,15 +1,6 @@
 /** The messages and steps of GFS. "Step 1" to "step 7" are those of the paper's figure 2 (§3.1). */
-import { abridged, count, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type EventsOf,
-  type Micros,
-  message,
-  type ProcessId,
-  type StepsOf,
-  vocabularyOf,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { AtStep, EventsOf, Micros, ProcessId, StepsOf, WithReading } from '../../toolkit.ts';
+import { abridged, count, listOf, message, roundedLength, vocabularyOf } from '../../toolkit.ts';
 import { type FileRecord, NO_REPLICA, type Placed, quoted, type Slot } from './chunk.ts';
 
 type Ids = readonly ProcessId[];

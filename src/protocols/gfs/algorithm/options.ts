@@ -1,13 +1,6 @@
 /** What a scenario can choose: options and operations. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { OptionsOf, OwnOperation, ProcessId, ProcessInput } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 
 export const PAPER = 'Ghemawat, Gobioff, Leung 2003';
 /** A longer record does not fit into a cell of the picture. */

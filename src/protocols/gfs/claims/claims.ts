@@ -1,18 +1,6 @@
 /** What GFS promises, checked against the replicas' disks and true time. Duplicates and holes are allowed. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { listOf } from '../../../core/base/words.ts';
-import { whileClocksAgree } from '../../../core/check/clock-premise.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  situationAt,
-  stateOf,
-  type TrueTime,
-  undecided,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, TrueTime } from '../../toolkit.ts';
+import { broken, listOf, PersistentMap, situationAt, stateOf, undecided, whileClocksAgree } from '../../toolkit.ts';
 import { holds, isSame, NO_REPLICA, type Placed, quoted } from '../algorithm/chunk.ts';
 import { chunkserver } from '../algorithm/chunkserver.ts';
 import { type StepNamed, stepOf, steps } from '../algorithm/messages.ts';

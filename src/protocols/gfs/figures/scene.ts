@@ -1,17 +1,8 @@
 /** The replicas of the chunk under one ruler, beside the master and the clients. */
 
-import { count, roundedLength } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, firstInMiddle, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
+import type { Card, Cell, ProcessId, Row, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, count, firstInMiddle, roundedLength, stateOf, statesIn, withStatus } from '../../toolkit.ts';
 import { isSame, NO_REPLICA, type Placed, type Slot, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { type Chunkserver, chunkserver } from '../algorithm/chunkserver.ts';
 import { type Client, client } from '../algorithm/client.ts';

@@ -1,6 +1,5 @@
 /** What an observer knows and no process does: which successful appends a replica or a read has missed. */
-import { countWhile } from '../../../core/base/count-while.ts';
-import type { Micros, ProcessId, Trace, World } from '../../../core/sim/define.ts';
+import { countWhile, type Micros, type ProcessId, type Trace, type World } from '../../toolkit.ts';
 import { type Chunk, holds, isSame, isSamePlace, type Placed, TAIL } from '../algorithm/chunk.ts';
 import { lastStep, type StepNamed, stepsIn } from '../algorithm/messages.ts';
 

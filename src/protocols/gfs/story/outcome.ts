@@ -1,14 +1,7 @@
 /** How a run ends for writers and readers. */
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  operationJobs,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Trace, World } from '../../toolkit.ts';
+import { count, joined, listOf, operationJobs, statesIn } from '../../toolkit.ts';
 import { holds, quoted, sift, slotsOf } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver, mayRead } from '../algorithm/chunkserver.ts';
 import { isCurrent, master, nextVersion, waitsForExpiry } from '../algorithm/master.ts';

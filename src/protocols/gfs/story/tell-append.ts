@@ -1,7 +1,6 @@
 /** Sentences on how a record reaches the replicas, and what a failed attempt leaves behind. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import { type MessageQuery, statesIn, type Telling } from '../../../core/sim/define.ts';
+import { listOf, type MessageQuery, statesIn, type Telling } from '../../toolkit.ts';
 import { type FileRecord, holds, isSame, isSamePlace, type Placed, quoted } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { type At, lastStep, type Mutation } from '../algorithm/messages.ts';

@@ -1,17 +1,9 @@
 /** Sentences on what a client gets: records, a timeout, or no answer at all. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type MessageQuery,
-  type Occasion,
-  statesIn,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
+import type { AtEvent, MessageQuery, Occasion, Telling, Trace } from '../../toolkit.ts';
+import { count, joined, listOf, statesIn, whyUnanswered } from '../../toolkit.ts';
 import { isSame, type Placed, quoted, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { nextVersion } from '../algorithm/master.ts';

@@ -1,15 +1,8 @@
 /** Sentences on locations, leases and versions. */
 import { say } from '#say';
-import { listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type Fault,
-  type Occasion,
-  type ProcessId,
-  statesIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
+import type { AtEvent, Fault, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { listOf, roundedLength, statesIn } from '../../toolkit.ts';
 import { NO_REPLICA, quoted } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { isCurrent, nextVersion } from '../algorithm/master.ts';

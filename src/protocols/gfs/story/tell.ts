@@ -1,6 +1,6 @@
 /** The sentence of the moment. */
 import { say } from '#say';
-import { narration } from '../../../core/sim/define.ts';
+import { narration } from '../../toolkit.ts';
 import type { messages, Refusal, steps } from '../algorithm/messages.ts';
 import { ofFailure, ofOrder, ofOverwrite, ofPush, ofSuccess } from './tell-append.ts';
 import { ofGiveUp, ofResult, ofRetry } from './tell-client.ts';

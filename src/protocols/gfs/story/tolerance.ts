@@ -1,6 +1,6 @@
 /** Why a fault does or does not hold up an append. */
 import { say } from '#say';
-import { durationsOnly, isServer, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { durationsOnly, isServer, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { isMaster } from '../algorithm/options.ts';

@@ -1,21 +1,8 @@
 /** The appends and reads, the damage that they leave, and what each process waits for. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  harmMeasure,
-  inReach,
-  isCut,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { harmMeasure, inReach, isCut, listOf, operationJobs, stateIn, statesIn } from '../../toolkit.ts';
 import { idOf, quoted } from '../algorithm/chunk.ts';
 import { chunkserver } from '../algorithm/chunkserver.ts';
 import { chainOf, client } from '../algorithm/client.ts';

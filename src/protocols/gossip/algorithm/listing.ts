@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, with the usual mistakes in each rule. */
-import { offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { offer, onlyWith, section } from '../../toolkit.ts';
 import { mayAnswer, partnerCount, stops } from './node.ts';
 
 export const listing = [

@@ -1,5 +1,5 @@
 /** What nodes say to each other. There is one rumor, so no message needs a payload. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 type Empty = Record<string, never>;
 export type Route = 'push' | 'pull';

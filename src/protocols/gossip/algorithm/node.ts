@@ -2,9 +2,9 @@
  * A node in the random phone call model (Karp et al. 2000): in each round it calls random other nodes. The first
  * process starts with the rumor.
  */
-import type { Writable } from '../../../core/base/writable.ts';
-import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+
 import { shuffled } from '../../common/shuffled.ts';
+import { type ProcessId, type Reaction, reducer, rulesOver, startTimer, type Writable } from '../../toolkit.ts';
 import { type GossipEvent, type Route, send, step } from './messages.ts';
 import type { GossipInput } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** What a scenario can choose: who calls whom, how many, how often and for how long. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput, type Scenario } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput, type Scenario } from '../../toolkit.ts';
 
 export const options = defineOptions({
   mode: {

@@ -1,20 +1,7 @@
 /** Gossip has no deadline: any node can be missed in any round. So only a rumor that dies out breaks the claim. */
 
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  highestOf,
-  type LiveWorld,
-  lowestOf,
-  type ProcessId,
-  type Situation,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation } from '../../toolkit.ts';
+import { broken, count, highestOf, listOf, lowestOf, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { steps } from '../algorithm/messages.ts';
 import { knows, node } from '../algorithm/node.ts';
 

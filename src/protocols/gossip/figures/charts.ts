@@ -1,10 +1,7 @@
 /** How many nodes know the rumor after each round: in this run, and in all three modes. */
 
-import { memoize } from '../../../core/base/memoize.ts';
-import { own } from '../../../core/base/own.ts';
-import { count } from '../../../core/base/words.ts';
-import type { ProtocolDefinition, RunSoFar, Scenario, World } from '../../../core/sim/define.ts';
-import { type Pair, type Scene, seriesColor, tiles, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, ProtocolDefinition, RunSoFar, Scenario, Scene, World, XyElement } from '../../toolkit.ts';
+import { count, memoize, own, seriesColor, tiles } from '../../toolkit.ts';
 import { spreadByMode } from './modes.ts';
 import { spreadSoFar } from './scene.ts';
 import type { Spread } from './spread.ts';

@@ -1,8 +1,6 @@
 /** One scenario in each mode: the same nodes, faults and random choices. */
 
-import { scanned } from '../../../core/model/trace/scan.ts';
-import type { ProtocolDefinition, Scenario } from '../../../core/sim/define.ts';
-import { advance, begin } from '../../../core/sim/engine/simulation.ts';
+import { advance, begin, type ProtocolDefinition, type Scenario, scanned } from '../../toolkit.ts';
 import { intervalOf, options } from '../algorithm/options.ts';
 import { type Spread, scanSpread } from './spread.ts';
 

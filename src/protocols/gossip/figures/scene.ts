@@ -1,9 +1,7 @@
 /** Who knows the rumor and who has just learned it, beside their number after each round. */
 
-import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { MAX_CELLS } from '../../../draw/scene/limits.ts';
-import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
-import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Card, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, MAX_CELLS, scanSince, stateOf, statesIn } from '../../toolkit.ts';
 import { knows, node } from '../algorithm/node.ts';
 import { intervalOf, roundAt, startOfRound } from '../algorithm/options.ts';
 import { type Spread, scanSpread } from './spread.ts';

@@ -1,5 +1,5 @@
 /** How far the rumor has come after each round, read from a trace. A round is one interval of true time. */
-import type { Micros, Scan } from '../../../core/sim/define.ts';
+import type { Micros, Scan } from '../../toolkit.ts';
 import { stepAt } from '../algorithm/messages.ts';
 
 /** Totals at the end of a round. */

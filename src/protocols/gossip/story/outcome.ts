@@ -1,16 +1,8 @@
 /** How far the rumor has come at the end of a run. */
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type OutcomeTelling,
-  optionsGiven,
-  type Risk,
-  type RunSoFar,
-  type Scenario,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { commonValue } from '../../common/common-value.ts';
+import type { OutcomeTelling, Risk, RunSoFar, Scenario, World } from '../../toolkit.ts';
+import { count, listOf, optionsGiven, withStatus } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';

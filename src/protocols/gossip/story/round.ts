@@ -1,6 +1,6 @@
 /** The round of an event, as far as it has come. */
-import type { EventId, FoundStep, Occasion, ProcessId, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { endOf } from '../../../core/sim/engine/script.ts';
+import type { EventId, FoundStep, Occasion, ProcessId, Trace, TrueTime } from '../../toolkit.ts';
+import { endOf } from '../../toolkit.ts';
 import { type Route, stepsIn } from '../algorithm/messages.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
 

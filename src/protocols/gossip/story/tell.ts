@@ -1,18 +1,8 @@
 /** A run told round by round: who learns the rumor, and how many messages are wasted. */
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type FocusSpec,
-  narration,
-  type Occasion,
-  optionsGiven,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { commonValue } from '../../common/common-value.ts';
+import type { AtEvent, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, narration, optionsGiven, stateIn } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { mayAnswer, node, partnerCount } from '../algorithm/node.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';

@@ -1,4 +1,4 @@
-import { optionsGiven, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { optionsGiven, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { informedIn } from './work.ts';
 

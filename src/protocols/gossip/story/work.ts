@@ -1,23 +1,10 @@
 /** The rumor should reach every node that has not crashed. */
 
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  eventsOfKind,
-  inReach,
-  type Job,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { commonValue } from '../../common/common-value.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, eventsOfKind, inReach, listOf, stateIn, statesIn } from '../../toolkit.ts';
 import { knows, mayAnswer, node, partnerCount, stops } from '../algorithm/node.ts';
 import { roundAt } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';

@@ -3,19 +3,8 @@
  * time on each connection unless it pipelines, otherwise all at once.
  * The page is loaded when every resource is complete.
  */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  chart,
-  type Effect,
-  invoke,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../toolkit.ts';
+import { cancelTimer, chart, invoke, present, Queue, respond, startTimer } from '../../toolkit.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, receive } from './receive-buffer.ts';

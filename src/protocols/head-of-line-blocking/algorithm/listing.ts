@@ -1,6 +1,6 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
 
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { BYTES, dropsDuplicate, mayUse } from './receive-buffer.ts';
 import { mayRespond } from './responses.ts';
 import { isLost, resends, streamOf } from './server.ts';

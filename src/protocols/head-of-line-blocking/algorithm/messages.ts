@@ -1,6 +1,5 @@
 /** What browser and server send each other, and the steps that they record. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export type Version = 'http1' | 'http2' | 'http3';
 

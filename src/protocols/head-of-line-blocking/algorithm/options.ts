@@ -1,5 +1,5 @@
 /** The knobs of a page and of the network that carries it. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SLOW_RESOURCE = 1;
 

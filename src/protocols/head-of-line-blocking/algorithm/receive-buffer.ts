@@ -1,5 +1,5 @@
 /** The receiving side of an ordered stream: a packet waits for those before it, duplicates are dropped. */
-import { type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type RuleChanges, rulesOver } from '../../toolkit.ts';
 import type { Data } from './messages.ts';
 
 export const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';

@@ -1,5 +1,5 @@
 /** When the server may begin a response: once it is prepared, and in a pipeline after those before it. */
-import { type ProcessId, type Reaction, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Data, type Slow, step, type Version } from './messages.ts';
 import { type HttpInput, SLOW_RESOURCE } from './options.ts';
 

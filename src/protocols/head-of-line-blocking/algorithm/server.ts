@@ -1,7 +1,6 @@
 /** The server cuts resources into packets, sends them in turn, one each `pace`, and sends lost ones again. */
 
-import { own } from '../../../core/base/own.ts';
-import { cancelTimer, chart, type ProcessId, type Reaction, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, chart, own, type ProcessId, type Reaction, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Data, type HttpEvent, type Of, send, step } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { admit, handleReady, type Ready, type Response, type Responses, release } from './responses.ts';

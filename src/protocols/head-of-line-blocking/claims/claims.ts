@@ -1,22 +1,16 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
-import { own } from '../../../core/base/own.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type FoundStep,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  stateOf,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type {
+  Claim,
+  EventId,
+  Finding,
+  FoundStep,
+  LiveWorld,
+  ProcessId,
+  Situation,
+  Step,
+  TrueTime,
+} from '../../toolkit.ts';
+import { broken, own, PersistentMap, stateOf, undecided, upheld, whileTimely } from '../../toolkit.ts';
 import { browser, PAGE_TIMEOUT } from '../algorithm/browser.ts';
 import { type Data, messageOf, stepOf, type steps } from '../algorithm/messages.ts';
 import { BYTES } from '../algorithm/receive-buffer.ts';

@@ -1,8 +1,6 @@
 /** A waterfall for each browser: a row for each resource, with its packets and the time that they were held back. */
-import { count, inMs } from '../../../core/base/words.ts';
-import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { MAX_CHARTS } from '../../../draw/scene/limits.ts';
-import { type Pair, type Scene, tiles, type XyChart, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, ProcessId, RunSoFar, Scene, TrueTime, World, XyChart, XyElement } from '../../toolkit.ts';
+import { count, inMs, MAX_CHARTS, stateIn, tiles } from '../../toolkit.ts';
 import { browser } from '../algorithm/browser.ts';
 import { VERSIONS } from '../algorithm/messages.ts';
 import { blockedRows, latestPage, piecesOf, type Row, type Waterfall } from '../story/waterfall.ts';

@@ -1,7 +1,6 @@
 /** Each browser with the resources of its page, loaded, loading or blocked, and the server that sends them. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, count, listOf, stateIn, stateOf, statesIn } from '../../toolkit.ts';
 import { type Browser, browser } from '../algorithm/browser.ts';
 import { VERSIONS, type Version } from '../algorithm/messages.ts';
 import { heldIn } from '../algorithm/receive-buffer.ts';

@@ -1,7 +1,6 @@
 /** How a sentence tells the browsers of a run apart. */
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import { type ProcessId, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
+import { count, type ProcessId, stateIn, statesIn, type World } from '../../toolkit.ts';
 import { type Browser, browser } from '../algorithm/browser.ts';
 import { VERSIONS } from '../algorithm/messages.ts';
 

@@ -1,8 +1,8 @@
 /** How many resources a missing packet has blocked. */
 
 import { say } from '#say';
-import { count, inMs, joined, listOf, separated } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, stateIn, type Telling, type World } from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Telling, World } from '../../toolkit.ts';
+import { count, inMs, joined, listOf, separated, stateIn } from '../../toolkit.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
 import { mayUse } from '../algorithm/receive-buffer.ts';

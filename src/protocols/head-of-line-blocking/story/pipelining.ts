@@ -1,21 +1,19 @@
 /** Sentences and measures for pipelined requests and for a slow response. */
 
 import { say } from '#say';
-import { meanOf } from '../../../core/base/mean.ts';
-import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
+import type { AtStep, EndedRun, Measure, OutcomeTelling, Telling, World } from '../../toolkit.ts';
 import {
-  type AtStep,
+  count,
   countMeasure,
-  type EndedRun,
   harmMeasure,
-  type Measure,
-  type OutcomeTelling,
+  inMs,
+  joined,
+  listOf,
+  meanOf,
   stateIn,
   statesIn,
-  type Telling,
   timeMeasure,
-  type World,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { type Browser, browser } from '../algorithm/browser.ts';
 import { type MixUp, type Slow, stepsIn } from '../algorithm/messages.ts';
 import { SLOW_RESOURCE } from '../algorithm/options.ts';

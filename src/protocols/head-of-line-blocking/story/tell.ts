@@ -1,16 +1,9 @@
 /** The sentence of the moment: which packet is missing, and who waits for it. */
 
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type Occasion,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, Occasion, Telling } from '../../toolkit.ts';
+import { count, listOf, narration, stateIn } from '../../toolkit.ts';
 import { browser } from '../algorithm/browser.ts';
 import { messageAt, type messages, type steps, VERSIONS } from '../algorithm/messages.ts';
 import { heldIn, mayUse } from '../algorithm/receive-buffer.ts';

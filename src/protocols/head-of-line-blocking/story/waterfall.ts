@@ -1,7 +1,6 @@
 /** The resources of a page as a waterfall: known, asked for, arriving, held back, complete; read from the trace. */
 
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
+import { type EventId, type ProcessId, type Scan, scanSince, type Trace, type TrueTime } from '../../toolkit.ts';
 import { type Data, messageAt, type Slow, stepAt, stepsIn } from '../algorithm/messages.ts';
 
 export interface Packet {

@@ -1,23 +1,18 @@
 /** What HTTP is for: each page that a browser asks for is loaded. */
 
 import { say, type Words } from '#say';
-import { count, joined, kebabCase } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  harmMeasure,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  stateIn,
-  type Tally,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
+import type { EndedRun, Job, Measure, ProcessId, Tally, Wait, Work, World } from '../../toolkit.ts';
+import {
+  count,
+  countMeasure,
+  harmMeasure,
+  joined,
+  kebabCase,
+  operationJobs,
+  stateIn,
+  timeMeasure,
+} from '../../toolkit.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

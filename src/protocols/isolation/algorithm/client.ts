@@ -1,5 +1,5 @@
 /** A client sends the statements of its workload one at a time, and remembers what its transaction read and wrote. */
-import { type ClientState, type OperationInput, type ProcessState, retryingClient } from '../../../core/sim/define.ts';
+import { type ClientState, type OperationInput, type ProcessState, retryingClient } from '../../toolkit.ts';
 import { type Item, type messages, type Reply, type Statement, send } from './messages.ts';
 
 interface Memory {

@@ -1,5 +1,5 @@
 /** Runs one statement of an open transaction: it is answered, or it waits for a lock. */
-import { andThen, type Effect, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { andThen, type Effect, type ProcessId, type Reaction } from '../../toolkit.ts';
 import { install, refusalOf } from './commit.ts';
 import { obstaclesOf } from './locks.ts';
 import { type Reason, type Reply, type Statement, send, step } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { hasStaleReads, isDangerous } from './commit.ts';
 import { isWriteConflict } from './execute.ts';
 import { keepsReadLocks, locksPredicates } from './locks.ts';

@@ -2,7 +2,7 @@
  * Locks and deadlocks. Every lock is held until its transaction ends, so the locks follow from the reads and writes of
  * the open transactions. A request waits only for holders, not for earlier waiters: readers can starve a writer.
  */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { ProcessId } from '../../toolkit.ts';
 import { ESWARAN } from './options.ts';
 import { type Plan, planOf } from './plan.ts';
 import { matches } from './sql.ts';

@@ -1,6 +1,5 @@
 /** What clients and the database say to each other, and the steps that the database records. */
-import { abridged, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { abridged, type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** A statement on every row that matches `where`, or on all rows without it. */
 export type Query = { readonly op: 'select' | 'update' | 'delete'; readonly where?: string; readonly set?: string };

@@ -1,6 +1,6 @@
 /** What a scenario can choose: the isolation level, the statements of transactions, and rules to leave out. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { OptionsOf, OwnOperation, ProcessInput } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 import { type Clauses, parseClauses } from './sql.ts';
 
 export const BERENSON = 'Berenson et al. 1995';

@@ -1,5 +1,5 @@
 /** What a statement would read and write if it ran now. Its locks and its execution both follow from this. */
-import { assert } from '../../../core/base/assert.ts';
+import { assert } from '../../toolkit.ts';
 import { type DataStatement, type Item, type Query, whereText } from './messages.ts';
 import { BERENSON, readsSnapshot } from './options.ts';
 import { assigned, matches, parseClauses } from './sql.ts';

@@ -1,5 +1,5 @@
 /** The WHERE and SET clauses of statements, over one table with the columns `key` and `value`. */
-import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { fail, ok, type Result } from '../../toolkit.ts';
 import type { Item } from './messages.ts';
 
 interface Comparison {

@@ -1,9 +1,6 @@
 /** What the database holds: versions of each key, open and committed transactions, and a session for each client. */
-import { countWhile } from '../../../core/base/count-while.ts';
-import { own } from '../../../core/base/own.ts';
-import type { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { type Micros, type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import type { Micros, PersistentMap, ProcessId, RuleChanges } from '../../toolkit.ts';
+import { countWhile, own, PersistentVector, rulesOver } from '../../toolkit.ts';
 import type { DataStatement, Item, Query, Reply, Request } from './messages.ts';
 import type { Level } from './options.ts';
 import { matches, type Predicate } from './sql.ts';

@@ -1,8 +1,6 @@
 /** The database: one session for each client, a queue of statements that wait for locks, and the deadlock check. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Result } from '../../../core/base/result.ts';
-import { andThen, type Json, type ProcessId, readTexts, reducer, startTimer } from '../../../core/sim/define.ts';
+import type { Json, ProcessId, Result } from '../../toolkit.ts';
+import { andThen, PersistentMap, PersistentVector, readTexts, reducer, startTimer } from '../../toolkit.ts';
 import { abort, answer, execute, fail, type Next } from './execute.ts';
 import { blockersOf, deadlocked } from './locks.ts';
 import { type Request, type Statement, type StoreEvent, send, step } from './messages.ts';

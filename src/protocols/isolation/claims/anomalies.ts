@@ -1,9 +1,7 @@
 /** Hands the checker of transactions those commits that can lie on a cycle with a given one. */
 
-import { memoize } from '../../../core/base/memoize.ts';
-import { checkTransactions } from '../../../core/check/transactions/check-transactions.ts';
-import type { IsolationLevel } from '../../../core/check/transactions/levels.ts';
-import type { Access, Anomaly, Transaction } from '../../../core/check/transactions/transaction.ts';
+import type { Access, Anomaly, IsolationLevel, Transaction } from '../../toolkit.ts';
+import { checkTransactions, memoize } from '../../toolkit.ts';
 import { type Committed, nameOfTransaction, type Store } from '../algorithm/state.ts';
 import { predicateAnomaly } from './phantoms.ts';
 

@@ -1,20 +1,15 @@
 /** What each level promises, and the anomalies that the weaker ones allow. */
-import { present } from '../../../core/base/assert.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { IsolationLevel } from '../../../core/check/transactions/levels.ts';
-import type { Anomaly, AnomalyName } from '../../../core/check/transactions/transaction.ts';
-import {
-  broken,
-  type Claim,
-  type Finding,
-  type LiveWorld,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type {
+  Anomaly,
+  AnomalyName,
+  Claim,
+  Finding,
+  IsolationLevel,
+  LiveWorld,
+  Situation,
+  Step,
+} from '../../toolkit.ts';
+import { broken, listOf, present, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { deadlocked } from '../algorithm/locks.ts';
 import { itemText, steps } from '../algorithm/messages.ts';
 import { ADYA, BERENSON, DEADLOCKS, LEVEL_TITLES, type Level } from '../algorithm/options.ts';

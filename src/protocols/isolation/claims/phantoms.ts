@@ -3,10 +3,8 @@
  * each other row, the query comes after the commit that last made it stop matching, and before the next that makes it
  * match. The checker knows only keys, so each such conflict is materialized as a key of its own.
  */
-import { abridged } from '../../../core/base/words.ts';
-import { checkTransactions } from '../../../core/check/transactions/check-transactions.ts';
-import type { IsolationLevel } from '../../../core/check/transactions/levels.ts';
-import type { Access, Anomaly, Transaction, VersionOrder } from '../../../core/check/transactions/transaction.ts';
+import type { Access, Anomaly, IsolationLevel, Transaction, VersionOrder } from '../../toolkit.ts';
+import { abridged, checkTransactions } from '../../toolkit.ts';
 import { type Item, itemText, short } from '../algorithm/messages.ts';
 import { type Committed, nameOfTransaction, type Scan, wouldFind } from '../algorithm/state.ts';
 

@@ -1,9 +1,6 @@
 /** Changes of locking and validation that somebody might propose. */
 
-import { numberOf } from '../../../core/base/rank.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, type ExamChange, exam } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, type ExamChange, exam, type HeldRun, numberOf, type ProcessId } from '../../toolkit.ts';
 import { openOf, type Store } from '../algorithm/state.ts';
 import {
   type Command,

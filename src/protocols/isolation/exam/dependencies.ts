@@ -1,9 +1,6 @@
 /** What the reads and writes of committed transactions prove about their order (Adya 1999; Fekete et al. 2005). */
 
-import { present } from '../../../core/base/assert.ts';
-import { ordersOf } from '../../../core/base/orders-of.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ViolatedClaim } from '../../../core/questions/exam.ts';
+import { joined, listOf, ordersOf, present, type ViolatedClaim } from '../../toolkit.ts';
 
 /** It has read before it wrote, and its id is the value of its writes. The initial values are 0. */
 export interface Observed {

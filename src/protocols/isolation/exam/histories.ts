@@ -1,10 +1,6 @@
 /** Can four transactions commit with these reads? The order of their statements is not shown. */
 
-import { numberOf } from '../../../core/base/rank.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, exam, type HeldRun, joined, listOf, numberOf, type ProcessId } from '../../toolkit.ts';
 import { openOf, type Transaction, versionAt } from '../algorithm/state.ts';
 import {
   type Cycle,

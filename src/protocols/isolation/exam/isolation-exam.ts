@@ -1,7 +1,6 @@
 /** The exam questions of isolation levels. */
 
-import { joined } from '../../../core/base/words.ts';
-import { choicesOf, type ExamKind, exam, type StateTable } from '../../../core/questions/exam.ts';
+import { choicesOf, type ExamKind, exam, joined, type StateTable } from '../../toolkit.ts';
 import { hasStaleReads } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { keepsReadLocks } from '../algorithm/locks.ts';

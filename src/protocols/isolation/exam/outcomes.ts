@@ -1,12 +1,7 @@
 /** Which final values are still possible? Those of the serial orders that the first statements have not ruled out. */
 
-import { present } from '../../../core/base/assert.ts';
-import { ordersOf } from '../../../core/base/orders-of.ts';
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam, type Possibility } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { RandomSource } from '../../../core/sim/random-source.ts';
+import type { ExamAction, HeldRun, Possibility, ProcessId, Scenario } from '../../toolkit.ts';
+import { exam, joined, listOf, ordersOf, present, RandomSource } from '../../toolkit.ts';
 import { dataOf, openOf, type Store, writeOf } from '../algorithm/state.ts';
 import {
   type Command,

@@ -1,9 +1,7 @@
 /** A random interleaving of three transactions. Each reads into variables, writes what it has computed, and commits. */
 
-import { numberOf } from '../../../core/base/rank.ts';
-import type { ProcessId, Range } from '../../../core/model/scenario.ts';
-import type { ExamAction, ExamModel, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, ExamModel, HeldRun, ProcessId, Range, TakenStep } from '../../toolkit.ts';
+import { numberOf } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import type { Store } from '../algorithm/state.ts';
 import {

@@ -1,12 +1,7 @@
 /** What all exam models of isolation share. Client C1 runs only T1, and each statement reaches the database at once. */
 
-import { own } from '../../../core/base/own.ts';
-import { numberOf } from '../../../core/base/rank.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import type { Operation, TraceEvent } from '../../../core/model/trace/trace-event.ts';
-import type { StateTable } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { HeldRun, Operation, ProcessId, Scenario, StateTable, TraceEvent } from '../../toolkit.ts';
+import { listOf, numberOf, own } from '../../toolkit.ts';
 import { deadlocked } from '../algorithm/locks.ts';
 import { messageOf, REASONS, type Reason, stepOf } from '../algorithm/messages.ts';
 import { type Level, options } from '../algorithm/options.ts';

@@ -1,12 +1,17 @@
 import * as strings from '#strings/transaction-checker.ts';
-import { codeText } from '../../../core/check/transactions/anomaly.ts';
-import { statesIn } from '../../../core/sim/define.ts';
-import { type Diagram, paragraph } from '../../../draw/diagram/diagram.ts';
-import { type Entry, type TableRow, table } from '../../../draw/diagram/table.ts';
-import { ANOMALY_TITLES, drawAnomaly } from '../../../draw/scene/elements/anomaly.ts';
-import { FONTS } from '../../../draw/text.ts';
-import { nameOf, withNames } from '../../../story/names.ts';
 import { runWith } from '../../common/run-with.ts';
+import type { Diagram, Entry, TableRow } from '../../toolkit.ts';
+import {
+  ANOMALY_TITLES,
+  codeText,
+  drawAnomaly,
+  FONTS,
+  nameOf,
+  paragraph,
+  statesIn,
+  table,
+  withNames,
+} from '../../toolkit.ts';
 import { LEVEL_TITLES, LEVELS, type Level, options } from '../algorithm/options.ts';
 import { readsDirty } from '../algorithm/plan.ts';
 import { database } from '../algorithm/store.ts';

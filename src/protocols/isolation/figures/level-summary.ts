@@ -1,10 +1,7 @@
 /** What has become of the transactions of a run by some moment: one row of the figure *Levels*. */
 
-import { present } from '../../../core/base/assert.ts';
-import { countWhile } from '../../../core/base/count-while.ts';
-import type { AnomalyName } from '../../../core/check/transactions/transaction.ts';
-import { statesIn, type TrueTime } from '../../../core/sim/define.ts';
-import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { AnomalyName, Simulation, TrueTime } from '../../toolkit.ts';
+import { countWhile, present, statesIn, worldAt } from '../../toolkit.ts';
 import { itemText, stepAt, steps } from '../algorithm/messages.ts';
 import { dataOf, type Store, versionAt } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';

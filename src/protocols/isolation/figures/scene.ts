@@ -1,14 +1,18 @@
 /** The clients with their transactions, beside the database with its versions and locks. */
-import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Pointer, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type {
+  Anomaly,
+  Card,
+  Cell,
+  EventId,
+  Pointer,
+  ProcessId,
+  ProcessState,
+  Row,
+  RunSoFar,
+  Scene,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, statesIn } from '../../toolkit.ts';
 import { clientState, learn } from '../algorithm/client.ts';
 import { blockersOf, deadlocked, locksOf, obstaclesOf } from '../algorithm/locks.ts';
 import { type Item, itemText, payloadAt, REASONS, short, stepAt, stepsIn } from '../algorithm/messages.ts';

@@ -1,8 +1,6 @@
 /** An anomaly in its clients' terms, with the statements that caused it. */
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import type { Anomaly, Transaction } from '../../../core/check/transactions/transaction.ts';
-import type { MessageQuery, ProcessId } from '../../../core/sim/define.ts';
+import { type Anomaly, listOf, type MessageQuery, type ProcessId, type Transaction } from '../../toolkit.ts';
 import { type Item, itemText, type Reply, type Request } from '../algorithm/messages.ts';
 import { dataOf, nameOfTransaction, openOf, type Store, sessionOf, versionAt } from '../algorithm/state.ts';
 import { anomalyText } from '../claims/claims.ts';

@@ -2,7 +2,7 @@
  * Finds three or more transactions that other times would put on a cycle. One of them, the pivot, reads, and the others
  * then run one after the other before it commits (Fekete et al. 2005).
  */
-import type { AnomalyName } from '../../../core/check/transactions/transaction.ts';
+import type { AnomalyName } from '../../toolkit.ts';
 import { type Plan, readsFrom, writeSame } from './plans.ts';
 
 interface LongCycle {

@@ -1,10 +1,9 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
 import { say, uncoloured, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
-import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { Anomaly, EndedRun, OutcomeTelling, RunSoFar, World } from '../../toolkit.ts';
+import { count, joined, listOf, statesIn } from '../../toolkit.ts';
 import { itemText, REASONS, stepsIn } from '../algorithm/messages.ts';
 import type { Store } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';

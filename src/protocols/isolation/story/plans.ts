@@ -1,5 +1,5 @@
 /** What each transaction of a run reads and writes, whatever its timing. */
-import type { ProcessId, Trace } from '../../../core/sim/define.ts';
+import type { ProcessId, Trace } from '../../toolkit.ts';
 import { statementOf } from '../algorithm/client.ts';
 import type { DataStatement } from '../algorithm/messages.ts';
 

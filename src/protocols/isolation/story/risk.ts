@@ -1,10 +1,7 @@
 /** The anomaly that a weak level allows between the transactions of a run, had they overlapped otherwise. */
 
 import { say, type Words } from '#say';
-import { own } from '../../../core/base/own.ts';
-import { capitalized } from '../../../core/base/words.ts';
-import type { AnomalyName } from '../../../core/check/transactions/transaction.ts';
-import type { Risk, Trace } from '../../../core/sim/define.ts';
+import { type AnomalyName, capitalized, own, type Risk, type Trace } from '../../toolkit.ts';
 import { LEVEL_TITLES, type Level } from '../algorithm/options.ts';
 import { anomalyText } from '../claims/claims.ts';
 import { longCycleAmong } from './long-cycle.ts';

@@ -1,11 +1,11 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
 
 import { say } from '#say';
-import { capitalized, count, joined, listOf } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtStep, Occasion, Telling } from '../../toolkit.ts';
+import { capitalized, count, joined, listOf, narration, statesIn, withStatus } from '../../toolkit.ts';
 import { hasStaleReads, isDangerous } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { deadlocked, locksOf } from '../algorithm/locks.ts';

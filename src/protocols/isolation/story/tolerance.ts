@@ -1,4 +1,4 @@
-import { isServer, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { isServer, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {

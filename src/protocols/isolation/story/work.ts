@@ -1,23 +1,18 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
 import { say } from '#say';
-import { abridged, count } from '../../../core/base/words.ts';
+import { diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
+import type { Job, ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
 import {
+  abridged,
+  count,
   countMeasure,
   eventsOfKind,
   harmMeasure,
   inReach,
-  type Job,
   operationJobs,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
   statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
+} from '../../toolkit.ts';
 import { statementOf } from '../algorithm/client.ts';
 import { obstaclesOf } from '../algorithm/locks.ts';
 import { itemText, payloadAt, type Reason, short, statementText, stepsIn } from '../algorithm/messages.ts';

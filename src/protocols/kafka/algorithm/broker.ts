@@ -1,5 +1,5 @@
 /** A broker with one replica of the partition. It leads or follows as the controller says. */
-import { chart, type Reaction, startTimer } from '../../../core/sim/define.ts';
+import { chart, type Reaction, startTimer } from '../../toolkit.ts';
 import { handleAnswer, isCurrentAnswer, sendFetch, startFollowing } from './follower.ts';
 import {
   advance,

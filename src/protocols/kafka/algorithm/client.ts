@@ -1,6 +1,5 @@
 /** A client produces a record for each `write`. For each `read` it consumes from its offset on. */
-import { present } from '../../../core/base/assert.ts';
-import { type ClientState, nextServer, type ProcessId, retryingClient } from '../../../core/sim/define.ts';
+import { type ClientState, nextServer, type ProcessId, present, retryingClient } from '../../toolkit.ts';
 import { type messages, send } from './messages.ts';
 import { brokersOf } from './options.ts';
 

@@ -2,14 +2,7 @@
  * The controller: it alone decides who leads and who is in sync. It knows nothing of the logs.
  * In Kafka it is a Raft group; here it is one process with stable storage.
  */
-import {
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Election, type Of, type Partition, send, step } from './messages.ts';
 import { type KafkaInput, type Settings, settingsOf } from './options.ts';
 

@@ -1,6 +1,5 @@
 /** A follower: it removes what the leader does not have, then fetches the rest. */
-import { present } from '../../../core/base/assert.ts';
-import type { Reaction } from '../../../core/sim/define.ts';
+import { present, type Reaction } from '../../toolkit.ts';
 import { type EpochEnd, endOfEpoch, valuesOf } from './log.ts';
 import { type Of, send, step } from './messages.ts';
 import { appended, type Replica, rule } from './replica.ts';

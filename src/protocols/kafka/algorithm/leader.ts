@@ -1,5 +1,5 @@
 /** The leader: it appends, answers fetches, moves the high watermark, and proposes who is in sync. */
-import { cancelTimer, type Effect, type ProcessId, type Reaction, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type Effect, type ProcessId, type Reaction, startTimer } from '../../toolkit.ts';
 import { BATCH, type EpochEnd, endOfEpoch, latestOffsetOf, valuesOf } from './log.ts';
 import { type Fetch, type Of, send, step } from './messages.ts';
 import { SOURCE } from './options.ts';

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { tracksEligible } from './controller.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from './follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from './leader.ts';

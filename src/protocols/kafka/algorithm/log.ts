@@ -1,7 +1,5 @@
 /** A replica's log. Offsets count from 0, and an end offset is the first offset after what it describes. */
-import { countWhile } from '../../../core/base/count-while.ts';
-import type { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { countWhile, type PersistentVector, type ProcessId } from '../../toolkit.ts';
 
 /** `epoch` is that of the leader that appended it. Producer and sequence number identify it. */
 export type LogRecord = {

@@ -1,6 +1,5 @@
 /** What producers, consumers, brokers and the controller say to each other. */
-import { listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import { type EpochEnd, type LogRecord, valuesOf, valuesText } from './log.ts';
 
 /** The controller's metadata. Every change raises `partitionEpoch`, and every election `leaderEpoch`. */

@@ -1,12 +1,5 @@
 /** What a scenario can choose. The settings have Kafka's names; the durations are far shorter than Kafka's. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   acks: {

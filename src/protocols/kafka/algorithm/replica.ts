@@ -1,7 +1,5 @@
 /** The state of a broker's replica, and what leader and follower both do with it. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import { PersistentVector, type ProcessId, present, rulesOver } from '../../toolkit.ts';
 import { firstPartition } from './controller.ts';
 import type { Log, LogRecord } from './log.ts';
 import type { Fetch, Partition } from './messages.ts';

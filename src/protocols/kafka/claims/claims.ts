@@ -1,19 +1,6 @@
 /** What a partition promises, and when it promises nothing. */
-import { own } from '../../../core/base/own.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-  undecided,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step } from '../../toolkit.ts';
+import { broken, own, PersistentMap, PersistentVector, situationAt, stateOf, undecided } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { isDuplicate, isSameRecord, type Log, type LogRecord } from '../algorithm/log.ts';
 import { steps } from '../algorithm/messages.ts';

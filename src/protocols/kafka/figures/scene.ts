@@ -1,23 +1,7 @@
 /** The brokers' logs under each other, between the clients and the controller. */
 
-import type { Span } from '../../../core/scene/scene.ts';
-import {
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  firstInMiddle,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, Row, RunSoFar, Scene, Span, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, firstInMiddle, stateOf, statesIn } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import type { ClientMemory, SeenRecord } from '../algorithm/client.ts';
 import { type Controller, controller } from '../algorithm/controller.ts';

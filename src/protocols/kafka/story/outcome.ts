@@ -1,22 +1,10 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type EventId,
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  statesIn,
-  type Trace,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { endsOf } from '../../../story/find-messages.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { EndedRun, EventId, OutcomeTelling, ProcessId, Risk, Trace, World } from '../../toolkit.ts';
+import { count, endsOf, eventsOfKind, joined, listOf, statesIn, withStatus } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark } from '../algorithm/leader.ts';

@@ -1,17 +1,8 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
+import type { EventId, ProcessId, Trace, TrueTime, World } from '../../toolkit.ts';
+import { eventsOfKind, listOf, statesIn, withStatus } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import type { LogRecord } from '../algorithm/log.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';

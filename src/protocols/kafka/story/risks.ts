@@ -1,7 +1,7 @@
 /** The settings that give up a promise. The same sentence warns of the damage and explains it. */
 import { say, type Words } from '#say';
-import { type ProcessId, type Risk, type RunSoFar, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type ProcessId, type Risk, type RunSoFar, stateIn, type Trace, type World } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isController, type Settings } from '../algorithm/options.ts';

@@ -1,6 +1,6 @@
 /** What only a changed rule holds up: a commit, a follower or a consumer. Each sentence is empty if there is no such harm. */
 import { say, type Words } from '#say';
-import { eventsOfKind, type ProcessId, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { eventsOfKind, type ProcessId, stateIn, type Trace, type World } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { mayRejoin } from '../algorithm/leader.ts';
 import { BATCH } from '../algorithm/log.ts';

@@ -1,10 +1,8 @@
 /** The sentences of lost records and of logs that differ. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
-import { type AtEvent, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type AtEvent, faultsOnSend, joined, type Occasion, stateIn, type Telling } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from '../algorithm/leader.ts';

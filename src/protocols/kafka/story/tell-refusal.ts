@@ -1,18 +1,9 @@
 /** The sentences of a broker that returns while its old session lasts. */
 
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type EventId,
-  inReach,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
+import type { AtStep, EventId, ProcessId, Telling, Trace, World } from '../../toolkit.ts';
+import { inReach, listOf, stateIn } from '../../toolkit.ts';
 import { broker as brokerMachine } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

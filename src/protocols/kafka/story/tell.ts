@@ -1,22 +1,10 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
 
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  inReach,
-  narration,
-  type Occasion,
-  type RunSoFar,
-  stateIn,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, EventId, Occasion, RunSoFar, Telling } from '../../toolkit.ts';
+import { inReach, joined, listOf, narration, stateIn, tellObstacles, whySilent } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';

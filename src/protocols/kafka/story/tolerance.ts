@@ -1,13 +1,6 @@
 /** The controller replaces a leader, and shrinks the in-sync replicas. */
 import { say, type Words } from '#say';
-import {
-  type Incident,
-  type ProcessId,
-  reasonTable,
-  statesIn,
-  type Tolerance,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, statesIn, type Tolerance, type World } from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller, tracksEligible } from '../algorithm/controller.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';

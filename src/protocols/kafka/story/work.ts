@@ -1,23 +1,19 @@
 /** The work of a partition, and what a record waits for. */
 
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
+import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
+import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
 import {
   harmMeasure,
   inReach,
+  joined,
+  listOf,
   operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
   stateIn,
   statesIn,
   tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
-import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+} from '../../toolkit.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { hasEnoughInSync } from '../algorithm/leader.ts';

@@ -1,6 +1,7 @@
 /** Lamport's clock: one counter a process (Lamport 1978, “Conditions for our system of clocks”, rules IR1 and IR2). */
-import { rulesOver } from '../../../core/sim/define.ts';
+
 import type { Talker } from '../../common/stamped-talk.ts';
+import { rulesOver } from '../../toolkit.ts';
 
 const rule = rulesOver(({ rules }: Talker<number>) => rules, {
   clock: ['number', 'the counter of this process', ({ counter }) => counter],

@@ -1,9 +1,6 @@
 /** What the clock promises, held against the kernel's vector clocks, and what it does not promise. */
 
 import { bilingual } from '#language';
-import { countWhile } from '../../../core/base/count-while.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type ProcessId, type Situation } from '../../../core/sim/define.ts';
 import {
   knownOf,
   noStamps,
@@ -14,6 +11,8 @@ import {
   stampsOf,
   withStamp,
 } from '../../common/stamped-history.ts';
+import type { Claim, EventId, ProcessId, Situation } from '../../toolkit.ts';
+import { broken, countWhile, PersistentMap } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /**

@@ -1,10 +1,8 @@
 /** Can these timestamps occur, with two given events concurrent? The jumps give away some of the messages. */
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
-import { present } from '../../../core/base/assert.ts';
-import { joined } from '../../../core/base/words.ts';
-import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import { type ClockEvent, eventsAt } from '../../common/stamped-exam-model.ts';
+import { exam, joined, present, type ViolatedClaim } from '../../toolkit.ts';
 import { jumpsIn, type LamportState, model } from './model.ts';
 import * as strings from './strings.ts';
 

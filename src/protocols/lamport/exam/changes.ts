@@ -1,6 +1,6 @@
 /** Changes of the Lamport clock that somebody might propose. */
 
-import type { ExamChange } from '../../../core/questions/exam.ts';
+import type { ExamChange } from '../../toolkit.ts';
 import * as strings from './strings.ts';
 
 const ADDS_TWO = 'rule on-local "clock + 2"\nrule on-send "clock + 2"';

@@ -1,7 +1,7 @@
 /** The exam questions of Lamport clocks. */
 
-import type { ExamKind } from '../../../core/questions/exam.ts';
 import { paperTimestamps, safeChange } from '../../common/stamped-exam-kinds.ts';
+import type { ExamKind } from '../../toolkit.ts';
 import { onReceive, onSend, sentStamp } from '../algorithm/clock.ts';
 import { canOccur } from './can-occur.ts';
 import { changes } from './changes.ts';

@@ -1,20 +1,8 @@
 /** Under the timeline: all events in the one order that Lamport's numbers make of them. The newest stands out. */
 
-import { centreOf } from '../../../core/base/geometry.ts';
-import { byRank } from '../../../core/base/rank.ts';
-import { compare } from '../../../core/model/trace/causality.ts';
-import type { Trace } from '../../../core/sim/define.ts';
-import {
-  type Block,
-  type Diagram,
-  type DiagramButton,
-  type DiagramView,
-  paragraph,
-} from '../../../draw/diagram/diagram.ts';
-import { rect, type Shape, text } from '../../../draw/shapes.ts';
-import { FONTS, textWidth } from '../../../draw/text.ts';
-import { nameOf } from '../../../story/names.ts';
 import { afterPress, chosenStamps, recentStamps, type StampedEvent, sentBy } from '../../common/stamped-events.ts';
+import type { Block, Diagram, DiagramButton, DiagramView, Shape, Trace } from '../../toolkit.ts';
+import { byRank, centreOf, compare, FONTS, nameOf, paragraph, rect, text, textWidth } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 const CHIP = { height: 28, padding: 10, gap: 6 };

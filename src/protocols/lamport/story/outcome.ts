@@ -1,8 +1,9 @@
 /** What the numbers of a whole run say. */
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+
 import { recentStamps } from '../../common/stamped-events.ts';
 import { wrongOrder } from '../../common/stamped-story.ts';
 import { forgottenClock } from '../../common/stamped-tolerance.ts';
+import type { EndedRun, OutcomeTelling, World } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /** A broken claim overrules this. */

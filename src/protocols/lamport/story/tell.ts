@@ -1,9 +1,8 @@
 /** The moments of a Lamport clock: how each number comes about, and what the numbers do not say. */
 
-import { byRank } from '../../../core/base/rank.ts';
-import type { Occasion, Telling, Trace } from '../../../core/sim/define.ts';
 import { leadsTo, messageTo, recentStamps, type StampedEvent } from '../../common/stamped-events.ts';
 import { clockNarration } from '../../common/stamped-story.ts';
+import { byRank, type Occasion, type Telling, type Trace } from '../../toolkit.ts';
 import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
 import * as strings from '../strings.ts';
 

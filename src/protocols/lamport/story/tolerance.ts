@@ -1,5 +1,5 @@
-import type { Tolerance } from '../../../core/sim/define.ts';
 import { stampReasons } from '../../common/stamped-tolerance.ts';
+import type { Tolerance } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 export const tolerance: Tolerance = {

@@ -1,6 +1,5 @@
 /** Who takes part: stores `K1…`, holders `S1…`, one resource `R1`; the letter tells which is which. */
-import { present } from '../../../core/base/assert.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { type ProcessId, present } from '../../toolkit.ts';
 
 export type Part = 'store' | 'holder' | 'resource';
 

@@ -2,7 +2,7 @@
  * The store as a Raft group (`raft/algorithm/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
-import type { Effect, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';
+
 import {
   decidedValue,
   isInCharge,
@@ -16,6 +16,7 @@ import {
   startMember,
   storageOf,
 } from '../../raft/algorithm/embedded.ts';
+import type { Effect, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
 import { storesOf } from './cast.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import { type LeaseInput, type Terms, ttlOf } from './options.ts';

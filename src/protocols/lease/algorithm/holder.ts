@@ -1,16 +1,7 @@
 /** One that wants the lease: asks for it, believes in it by its own clock, renews it, works under it, loses it. */
 
-import { present } from '../../../core/base/assert.ts';
-import { rulesOver } from '../../../core/rules/rule.ts';
-import {
-  type ClockReading,
-  chart,
-  drawWithin,
-  nextServer,
-  type ProcessId,
-  type Reaction,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { ClockReading, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
+import { chart, drawWithin, nextServer, present, rulesOver } from '../../toolkit.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Fetch, type HolderEvent, type Of, send, step, type Write } from './messages.ts';
 import { clientsJudge, type LeaseInput, type Terms } from './options.ts';

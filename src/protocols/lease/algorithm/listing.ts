@@ -1,6 +1,6 @@
 /** Leases with fencing tokens, as the page lists them, and their flaws. */
 
-import { type Flaw, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { type Flaw, offer, onlyWith, section } from '../../toolkit.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from './holder.ts';
 import { maySwap } from './record-store.ts';
 import { isCurrentToken, isCurrentVersion, keepsHighestToken, readCounts } from './resource.ts';

@@ -1,6 +1,7 @@
 /** What holders say to the store that grants the lease and to the resource that the lease protects. */
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 
 /** With `expiry=clients`, every change of the lease names the version of the record that it replaces. */
 export type Conditional = { readonly expected?: number };

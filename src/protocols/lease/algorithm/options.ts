@@ -1,8 +1,7 @@
 /** The knobs of leases; durations in µs. */
 
-import type { Problem } from '../../../core/base/result.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import type { OptionsOf, Problem, ProcessId, ProcessInput, Scenario } from '../../toolkit.ts';
+import { defineOptions, MS } from '../../toolkit.ts';
 import { partOf, storesOf } from './cast.ts';
 
 export const options = defineOptions({

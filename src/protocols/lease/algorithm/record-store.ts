@@ -1,7 +1,6 @@
 /** With `expiry=clients`, the store ends no lease. It keeps one record, which clients read and compare-and-swap. */
 
-import { present } from '../../../core/base/assert.ts';
-import { rulesOver } from '../../../core/rules/rule.ts';
+import { present, rulesOver } from '../../toolkit.ts';
 import { type Of, type StoreEvent, send, step } from './messages.ts';
 import { ttlOf } from './options.ts';
 import { deny, mayRelease, mayRenew, release, type StoreContext, type StoreOutcome, tokenFor } from './store.ts';

@@ -1,6 +1,5 @@
 /** The resource that the lease protects: one value, and the check that it makes itself, whatever a writer believes. */
-import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
-import { type Reaction, reducer } from '../../../core/sim/define.ts';
+import { type Reaction, type RuleChanges, reducer, rulesOver } from '../../toolkit.ts';
 import { type Of, type ResourceEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 

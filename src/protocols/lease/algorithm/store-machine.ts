@@ -1,7 +1,7 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
-import { assert } from '../../../core/base/assert.ts';
-import { chart, type Reaction, type WithReading } from '../../../core/sim/define.ts';
+
 import { onRaftEvents, type RaftMessage, type RaftTimer } from '../../raft/algorithm/embedded.ts';
+import { assert, chart, type Reaction, type WithReading } from '../../toolkit.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, heldIn, look, openGroup, passToRaft, serve } from './group.ts';
 import type { Of, StoreEvent } from './messages.ts';

@@ -1,6 +1,5 @@
 /** The store that grants the lease: one key with compare-and-swap and a time to live, on its own clock. */
-import { rulesOver } from '../../../core/rules/rule.ts';
-import type { Effect, ProcessId, WithReading } from '../../../core/sim/define.ts';
+import { type Effect, type ProcessId, rulesOver, type WithReading } from '../../toolkit.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import { clientsJudge, type LeaseInput, type Terms, ttlOf } from './options.ts';
 

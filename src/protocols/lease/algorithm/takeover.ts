@@ -1,5 +1,5 @@
 /** With `expiry=clients`, a waiting client reads the lease record, and times how long its version stays the same. */
-import { rulesOver } from '../../../core/rules/rule.ts';
+import { rulesOver } from '../../toolkit.ts';
 import type { Conditional, Of } from './messages.ts';
 import { type LeaseInput, type Terms, ttlOf } from './options.ts';
 

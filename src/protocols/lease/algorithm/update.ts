@@ -1,5 +1,5 @@
 /** The value that a holder writes, and the token that it shows. */
-import { rulesOver } from '../../../core/rules/rule.ts';
+import { rulesOver } from '../../toolkit.ts';
 import type { LeaseInput } from './options.ts';
 
 interface Writer extends Pick<LeaseInput, 'options' | 'rules'> {

@@ -1,21 +1,7 @@
 /** What leases promise, what they cannot, and the moments worth a name. */
 
-import { present } from '../../../core/base/assert.ts';
-import { lagsTooFar } from '../../../core/check/clock-premise.ts';
-import { versionOf } from '../../../core/rules/rule.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  highestOf,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  situationAt,
-  type TraceEvent,
-  undecided,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../toolkit.ts';
+import { broken, highestOf, lagsTooFar, present, situationAt, undecided, versionOf } from '../../toolkit.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { mayTakeOver } from '../algorithm/takeover.ts';

@@ -1,21 +1,15 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
-import { timeText } from '../../../core/base/words.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
-  type Finding,
   highestOf,
-  type LiveWorld,
   lowestOf,
-  type ProcessId,
-  type TraceEvent,
-  type TrueTime,
+  timeText,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf } from '../algorithm/messages.ts';
 

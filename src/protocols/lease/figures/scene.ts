@@ -1,17 +1,18 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
 
-import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  Cell,
+  EventId,
+  ProcessId,
+  ProcessState,
+  Row,
+  RunSoFar,
+  Scene,
+  Trace,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, faultsOnSend, isInForce, stateOf } from '../../toolkit.ts';
 import { playing } from '../algorithm/cast.ts';
 import { type HolderContext, holderMachine, timeLeft } from '../algorithm/holder.ts';
 import { lastStep, losesUpdate, payloadAt, stepsIn } from '../algorithm/messages.ts';

@@ -1,15 +1,6 @@
 /** On the timeline: who has the lease, who believes that it has, and which tokens the resource accepts. */
-import { exactLength } from '../../../core/base/words.ts';
-import type {
-  EventId,
-  LanePeriod,
-  ProcessId,
-  ProtocolSpec,
-  Scan,
-  Scenario,
-  Trace,
-  TrueTime,
-} from '../../../core/sim/define.ts';
+import type { EventId, LanePeriod, ProcessId, ProtocolSpec, Scan, Scenario, Trace, TrueTime } from '../../toolkit.ts';
+import { exactLength } from '../../toolkit.ts';
 import { partOf } from '../algorithm/cast.ts';
 import { stepAt } from '../algorithm/messages.ts';
 

@@ -1,20 +1,9 @@
 /** How a run ended for the data that the lease protects. */
 
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type EventId,
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { EndedRun, EventId, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, listOf, statesIn } from '../../toolkit.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, losesUpdate, payloadAt, stepsIn, type WriteStep } from '../algorithm/messages.ts';

@@ -1,16 +1,8 @@
 /** Who has the lease, and who believes so. */
 
-import {
-  eventsOfKind,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../toolkit.ts';
+import { eventsOfKind, stateIn, statesIn } from '../../toolkit.ts';
 import { holderMachine } from '../algorithm/holder.ts';
 import { lastStep, messageOf, type Served, type Write } from '../algorithm/messages.ts';
 import { clientsJudge } from '../algorithm/options.ts';

@@ -1,18 +1,9 @@
 /** The sentences of a client: its timeouts, and its own judgement of its lease. */
 
 import { say, type Words } from '#say';
-import { joined, lengthText } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type Occasion,
-  optionsGiven,
-  type ProcessId,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { joined, lengthText, optionsGiven, tellObstacles, whyUnanswered } from '../../toolkit.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
 import { type Forgery, lastStep } from '../algorithm/messages.ts';

@@ -1,9 +1,8 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
 
 import { say } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
 import { beforeStop } from '../../common/recent-history.ts';
+import { type AtStep, type MessageQuery, roundedLength, type Telling } from '../../toolkit.ts';
 import { lastStep, losesUpdate, type Served, type WriteStep } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';

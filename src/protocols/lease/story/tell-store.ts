@@ -1,18 +1,9 @@
 /** The sentences of the store: it grants, renews, denies and ends the lease. */
 
 import { say, type Words } from '#say';
-import { joined, roundedLength, secondsText } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type EventId,
-  isCut,
-  type MessageQuery,
-  type Telling,
-  type Trace,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { beforeStop, hasJustResumed } from '../../common/recent-history.ts';
+import type { AtStep, EventId, MessageQuery, Telling, Trace } from '../../toolkit.ts';
+import { isCut, joined, roundedLength, secondsText, tellObstacles, whySilent } from '../../toolkit.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';

@@ -1,8 +1,7 @@
 /** The sentences of a lease whose expiry the clients judge. */
 
 import { say } from '#say';
-import { exactLength, roundedLength } from '../../../core/base/words.ts';
-import { type AtArrival, type AtStep, type Telling, withStatus } from '../../../core/sim/define.ts';
+import { type AtArrival, type AtStep, exactLength, roundedLength, type Telling, withStatus } from '../../toolkit.ts';
 import { type LeaseRecord, type LeaseStep, lastStep } from '../algorithm/messages.ts';
 import { maySwap } from '../algorithm/record-store.ts';
 import { nextToken } from '../algorithm/store.ts';

@@ -1,7 +1,6 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import { narration, type Occasion, stateIn, type Telling, withStatus } from '../../../core/sim/define.ts';
+import { listOf, narration, type Occasion, stateIn, type Telling, withStatus } from '../../toolkit.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { keepsHolder, mayRelease } from '../algorithm/store.ts';

@@ -1,14 +1,7 @@
 /** The lease of a silent holder expires. Writes need the store and the resource. */
 import { say } from '#say';
-import { exactLength, timeText } from '../../../core/base/words.ts';
-import {
-  type EventId,
-  type Incident,
-  majorityNeed,
-  type ProcessId,
-  reasonTable,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
+import type { EventId, Incident, ProcessId, Tolerance } from '../../toolkit.ts';
+import { exactLength, majorityNeed, reasonTable, timeText } from '../../toolkit.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { currentGrant, ttlAt } from './owner.ts';

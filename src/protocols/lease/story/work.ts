@@ -1,22 +1,17 @@
 /** A lease is there so that somebody can write. Says how well that went, and who waits for what. */
 
 import { say, type Words } from '#say';
-import { exactLength, timeText } from '../../../core/base/words.ts';
+import type { ProcessId, RunResult, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
 import {
   countMeasure,
+  exactLength,
   harmMeasure,
   inReach,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
   recurringJobs,
   stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
+  timeText,
   withStatus,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
 import { holderMachine, leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

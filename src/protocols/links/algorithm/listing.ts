@@ -1,5 +1,5 @@
 /** There is no listing: the rules of a link run in the kernel’s transport, and a flaw switches one of them off. */
-import { defineFlaws } from '../../../core/sim/define.ts';
+import { defineFlaws } from '../../toolkit.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues 2011, §2.4';
 

@@ -1,6 +1,6 @@
 /** The one message there is, an item with its number, and what its receiver does with it. */
 
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 export const messages = {

@@ -1,6 +1,6 @@
 /** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
 
-import { kind, type ProcessId, type Reaction, reducer, startTimer, wholeNumber } from '../../../core/sim/define.ts';
+import { kind, type ProcessId, type Reaction, reducer, startTimer, wholeNumber } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
 import type { LinkInput } from './options.ts';

@@ -1,19 +1,8 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  situationAt,
-  type TraceEvent,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt, undecided, upheld } from '../../toolkit.ts';
 import { isForged, stepOf, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

@@ -1,8 +1,8 @@
 /** The latest items of the sender, and under each what the receiver has of it. An outsider may forge items. */
 
-import { type EventId, eventsOfKind, type RunSoFar, type Trace, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Delivery, deliveries } from '../../common/deliveries.ts';
+import type { Card, Cell, EventId, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, eventsOfKind } from '../../toolkit.ts';
 import { FORGED_FROM, isForged, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

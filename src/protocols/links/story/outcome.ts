@@ -1,7 +1,6 @@
 /** What the link has done to all items of the run. */
 import { say } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { type EndedRun, eventsOfKind, type OutcomeTelling, type Risk, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, eventsOfKind, joined, type OutcomeTelling, type Risk, type World } from '../../toolkit.ts';
 import { deceived, skipped } from '../claims/claims.ts';
 import { itemsInView } from '../figures/scene.ts';
 import * as strings from '../strings.ts';

@@ -1,16 +1,9 @@
 /** The moments of a stream: what the link has done to an item. */
 
 import { say } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type FocusSpec,
-  narration,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, FocusSpec, Telling, Trace } from '../../toolkit.ts';
+import { joined, narration } from '../../toolkit.ts';
 import { type Accepted, isForged, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { itemsInView } from '../figures/scene.ts';
 import * as strings from '../strings.ts';

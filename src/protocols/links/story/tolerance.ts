@@ -1,5 +1,5 @@
 /** The stream does not depend on the outsider. */
-import { reasonTable, type Scenario, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, type Scenario, type Tolerance } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 export const tolerance: Tolerance = {

@@ -1,23 +1,8 @@
 /** What a link is for: the items of the sender keep reaching the receiver. */
 
-import { timeText } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EventId,
-  eventsOfKind,
-  type Flight,
-  harmMeasure,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  recurringJobs,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { type Delivery, deliveries, type Fate } from '../../common/deliveries.ts';
+import type { EventId, Flight, Measure, ProcessId, RunSoFar, Tally, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, eventsOfKind, harmMeasure, recurringJobs, timeText } from '../../toolkit.ts';
 import { isForged, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

@@ -1,16 +1,6 @@
 /** The balancer forwards each request to one server, and reports the result to that server's breaker. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  andThen,
-  cancelTimer,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-  stateIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, World } from '../../toolkit.ts';
+import { andThen, cancelTimer, PersistentMap, present, reducer, startTimer, stateIn } from '../../toolkit.ts';
 import { type BreakerEvent, breakerAfter, createBreaker, permits, rule, windowWith } from './breaker.ts';
 import { BALANCER, CLIENT, serversOf } from './cast.ts';
 import { beginDrain, collectIfDrained, endDrain } from './drain.ts';

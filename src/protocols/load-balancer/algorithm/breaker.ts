@@ -2,8 +2,7 @@
  * A circuit breaker with the rules of Resilience4j's CircuitBreakerStateMachine, for a count-based window and the
  * automatic transition to half-open. The balancer runs one copy of the chart for each server.
  */
-import { chart, type Reaction, rulesOver, type Snapshot } from '../../../core/sim/define.ts';
-import { transition } from '../../../core/sim/statechart/actor.ts';
+import { chart, type Reaction, rulesOver, type Snapshot, transition } from '../../toolkit.ts';
 import type { Phase } from './messages.ts';
 import type { Settings } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** One client, one balancer, and the servers behind it. */
-import type { Cast, ProcessId, Scenario } from '../../../core/sim/define.ts';
+import type { Cast, ProcessId, Scenario } from '../../toolkit.ts';
 
 export const CLIENT = 'U1';
 export const BALANCER = 'B1';

@@ -1,12 +1,5 @@
 /** The balancer treats a GC pause as planned downtime: it moves the load away, and then lets the server collect. */
-import {
-  andThen,
-  cancelTimer,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import { andThen, cancelTimer, type ProcessId, type Reaction, rulesOver, startTimer } from '../../toolkit.ts';
 import { BLADE } from './heap.ts';
 import { send, step } from './messages.ts';
 import type { Settings } from './options.ts';

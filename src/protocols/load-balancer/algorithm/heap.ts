@@ -1,5 +1,5 @@
 /** A server's garbage, and the stop-the-world pause that collects it. */
-import { drawWithin, type Reaction, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { drawWithin, type Reaction, rulesOver, startTimer } from '../../toolkit.ts';
 import { BALANCER } from './cast.ts';
 import { send, step } from './messages.ts';
 import type { Input, Settings } from './options.ts';

@@ -1,6 +1,5 @@
 /** Under the policy `leader`, each partition of the data has one server that handles all its requests. */
-import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, present, rulesOver } from '../../toolkit.ts';
 import type { Settings } from './options.ts';
 import type { Pool } from './policy.ts';
 

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { halfOpens, isFailure } from './balancer.ts';
 import { hasEnoughResults, mayProbe, opens } from './breaker.ts';
 import { isDrained, mayDrain } from './drain.ts';

@@ -1,5 +1,5 @@
 /** A request keeps its number from the client to the server and back. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import type { Options } from './options.ts';
 
 export type Phase = 'closed' | 'open' | 'half-open';

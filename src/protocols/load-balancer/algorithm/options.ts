@@ -1,5 +1,5 @@
 /** What a scenario can choose. The breaker's options have their names from Resilience4j. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { serversOf } from './cast.ts';
 
 export const SECOND = 1000 * MS;

@@ -1,6 +1,5 @@
 /** Which servers may get a request, and which of them does. */
-import { present, unreachable } from '../../../core/base/assert.ts';
-import { drawWithin, type ProcessId } from '../../../core/sim/define.ts';
+import { drawWithin, type ProcessId, present, unreachable } from '../../toolkit.ts';
 import { type Breaker, permits, rule } from './breaker.ts';
 import type { Phase, Result } from './messages.ts';
 import type { Options, Settings } from './options.ts';

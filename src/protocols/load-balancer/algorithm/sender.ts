@@ -1,5 +1,5 @@
 /** The client stands for many users: it sends at a steady rate, and waits for no answer. */
-import { drawExponential, type Effect, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { drawExponential, type Effect, type Reaction, reducer, startTimer } from '../../toolkit.ts';
 import { BALANCER } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import { type Input, SECOND } from './options.ts';

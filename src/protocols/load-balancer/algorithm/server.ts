@@ -1,7 +1,7 @@
 /** A server works through its queue in order. It does not know which requests have already timed out. */
-import { chartExtension } from '../../../core/sim/define/chart.ts';
-import { andThen, chart, drawExponential, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+
 import { NO_REQUESTS, type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
+import { andThen, chart, chartExtension, drawExponential, type ProcessId, type Reaction } from '../../toolkit.ts';
 import { addGarbage, beginPause, createHeap, endPause, type Heap, mustCollect } from './heap.ts';
 import { type Of, type Request, send } from './messages.ts';
 import type { Input } from './options.ts';

@@ -1,18 +1,16 @@
 /** What breakers promise. A cascade breaks none of it. A crash of the balancer resets its breakers, and these memories. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { count, lengthText, roundedLength } from '../../../core/base/words.ts';
+import type { Claim, EventId, LiveWorld, TraceEvent, TrueTime } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
-  type EventId,
+  count,
   HELD,
-  type LiveWorld,
+  lengthText,
+  PersistentMap,
+  roundedLength,
   situationAt,
-  type TraceEvent,
-  type TrueTime,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 

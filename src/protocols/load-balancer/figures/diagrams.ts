@@ -1,9 +1,6 @@
 /** The chart of one breaker: that of the selected server, or else the one that changed last. */
-import { present } from '../../../core/base/assert.ts';
-import { type Block, type DiagramView, LINE, paragraph } from '../../../draw/diagram/diagram.ts';
-import { arrangeChart } from '../../../draw/statechart/draw-statechart.ts';
-import { FONTS } from '../../../draw/text.ts';
-import { withNames } from '../../../story/names.ts';
+import type { Block, DiagramView } from '../../toolkit.ts';
+import { arrangeChart, FONTS, LINE, paragraph, present, withNames } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { breakerChart, snapshotOf } from '../algorithm/breaker.ts';
 import { BALANCER } from '../algorithm/cast.ts';

@@ -1,6 +1,6 @@
 /** The load against the capacity that ejections leave. */
-import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import { type Pair, pageAt, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, ProcessId, RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { pageAt, tiles, timeAxis } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { SECOND } from '../algorithm/options.ts';

@@ -1,6 +1,5 @@
 /** Bars for a server's GC pauses, and for the times in which the balancer drained it. */
-import type { ProcessId, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { outagesOf, type Pair, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import { outagesOf, type Pair, type ProcessId, type Trace, type TrueTime, type XyElement } from '../../toolkit.ts';
 import { BALANCER } from '../algorithm/cast.ts';
 import { type AtServer, stepsIn } from '../algorithm/messages.ts';
 

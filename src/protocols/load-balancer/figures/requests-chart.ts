@@ -1,16 +1,7 @@
 /** A lane for each server: the requests that it was sent, and below them the phases of its breaker. */
 
-import { count } from '../../../core/base/words.ts';
-import type { RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  pageAt,
-  type Scene,
-  tiles,
-  timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, Trace, TrueTime, World, XyChart, XyElement } from '../../toolkit.ts';
+import { count, pageAt, tiles, timeAxis } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { hasLeaders } from '../algorithm/leaders.ts';

@@ -1,8 +1,7 @@
 /** The balancer in front of its servers and their queues. */
 
-import { exactLength } from '../../../core/base/words.ts';
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, ProcessId, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, exactLength, stateOf } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
 import { hasLeaders, partitionsOf } from '../algorithm/leaders.ts';

@@ -1,5 +1,5 @@
 /** The balancer's past, read from the trace: its requests, and the phases of its breakers. */
-import { eventsOfKind, type ProcessId, type RunSoFar, type Trace, type TrueTime } from '../../../core/sim/define.ts';
+import { eventsOfKind, type ProcessId, type RunSoFar, type Trace, type TrueTime } from '../../toolkit.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { type Phase, type Result, stepAt, stepsIn } from '../algorithm/messages.ts';
 

@@ -1,4 +1,4 @@
-import { statesIn, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
+import { statesIn, type Trace, type TrueTime, type World } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { hasLeaders, partitionsOf } from '../algorithm/leaders.ts';
 import type { Phase } from '../algorithm/messages.ts';

@@ -1,17 +1,9 @@
 /** How the requests ended, and what a broken breaker has done to them. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import { hasDeparted } from '../../../core/sim/changes/first-departures.ts';
-import {
-  type EndedRun,
-  inReach,
-  type OutcomeTelling,
-  type Risk,
-  stateIn,
-  type World,
-} from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
+import type { EndedRun, OutcomeTelling, Risk, World } from '../../toolkit.ts';
+import { count, hasDeparted, inReach, joined, listOf, stateIn } from '../../toolkit.ts';
 import { balancerIn, isFailure } from '../algorithm/balancer.ts';
 import { hasEnoughResults, mayProbe, opens, permits } from '../algorithm/breaker.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';

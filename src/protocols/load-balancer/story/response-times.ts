@@ -1,7 +1,6 @@
 /** How long the client waited for its answers. */
 import { say, type Words } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import type { Micros, Trace, TrueTime } from '../../../core/sim/define.ts';
+import { type Micros, roundedLength, type Trace, type TrueTime } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 interface Response {

@@ -1,7 +1,7 @@
 /** The sentences on GC pauses and draining. */
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import type { AtStep, Occasion, ProcessId, Telling, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type { AtStep, Occasion, ProcessId, Telling, Trace, TrueTime } from '../../toolkit.ts';
+import { count, joined } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { permits } from '../algorithm/breaker.ts';
 import { BALANCER } from '../algorithm/cast.ts';

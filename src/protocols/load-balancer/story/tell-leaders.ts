@@ -1,16 +1,8 @@
 /** The sentences on leaders: their load, and how much fails with one of them. */
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  type Trace,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
+import type { AtStep, ProcessId, Telling, Trace, World } from '../../toolkit.ts';
+import { count, listOf, stateIn, withStatus } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { leaderFor, leaderNumber, partitionsOf } from '../algorithm/leaders.ts';
 import { type Forward, lastStep, stepsIn } from '../algorithm/messages.ts';

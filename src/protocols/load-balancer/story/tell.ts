@@ -1,21 +1,20 @@
 /** The sentences of a run. */
 
 import { say, type Words } from '#say';
-import { present } from '../../../core/base/assert.ts';
-import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasDrifted, tellOddTimeout } from '../../common/odd-timeout.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import {
+  count,
+  joined,
+  listOf,
+  narration,
+  present,
+  roundedLength,
+  stateIn,
+  tellObstacles,
+  whyUnanswered,
+} from '../../toolkit.ts';
 import { balancerIn, isFailure } from '../algorithm/balancer.ts';
 import { hasEnoughResults, mayProbe, opens } from '../algorithm/breaker.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';

@@ -1,7 +1,6 @@
 /** A circuit breaker keeps requests from a failing server. */
 import { say } from '#say';
-import { timeText } from '../../../core/base/words.ts';
-import { type Incident, type ProcessId, reasonTable, type Scenario, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, type Scenario, type Tolerance, timeText } from '../../toolkit.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 

@@ -1,23 +1,10 @@
 /** What the balancer is for: the client's requests succeed. */
 
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  harmMeasure,
-  inReach,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Job, Measure, ProcessId, Tally, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, harmMeasure, inReach, listOf } from '../../toolkit.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
 import { messageOf, stepsIn } from '../algorithm/messages.ts';

@@ -1,5 +1,5 @@
 /** The hybrid logical clock (HLC): the highest time of day heard of, and a counter for the events that share it. */
-import { rulesOver } from '../../../core/sim/define.ts';
+import { rulesOver } from '../../toolkit.ts';
 import type { Seen } from './messages.ts';
 import type { LwwInput } from './options.ts';
 

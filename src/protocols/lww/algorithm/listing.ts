@@ -1,6 +1,6 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
 
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { laterPairWins, receiveCount, receiveTime, sendCount, sendTime } from './hlc.ts';
 import { hybridStamp, lamportStamp, laterWins, onReceive } from './replica.ts';
 

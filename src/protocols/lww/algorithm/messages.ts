@@ -1,14 +1,7 @@
 /** What clients ask of replicas and replicas tell each other. Every message carries the highest time its sender has seen. */
 
-import { compareNames } from '../../../core/base/rank.ts';
-import {
-  type EventsOf,
-  message,
-  type OperationKind,
-  operationText,
-  type ProcessId,
-  vocabularyOf,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, OperationKind, ProcessId } from '../../toolkit.ts';
+import { compareNames, message, operationText, vocabularyOf } from '../../toolkit.ts';
 
 /** When a write was made, as its replica says; equal times are put in order by the HLC's `count`, then by name. */
 export type Stamp = { readonly time: number; readonly count?: number; readonly process: ProcessId };

@@ -1,5 +1,5 @@
 /** What a scenario can choose: the kind of timestamp, and how often replicas gossip. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput, type Scenario } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput, type Scenario } from '../../toolkit.ts';
 
 export const options = defineOptions({
   stamps: {

@@ -1,15 +1,6 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { compareNames } from '../../../core/base/rank.ts';
-import {
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  weigh,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { compareNames, PersistentMap, reducer, rulesOver, startTimer, weigh } from '../../toolkit.ts';
 import { afterReceive, beforeSend, laterPairWins, SHARED_FACTS } from './hlc.ts';
 import { type Of, type ReplicaEvent, type Seen, type Stamp, send, step, type Version } from './messages.ts';
 import { type LwwInput, tickOf } from './options.ts';

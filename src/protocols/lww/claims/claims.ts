@@ -1,17 +1,6 @@
 /** What last write wins may lose, and what it must not. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  stateOf,
-  type TraceEvent,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap, stateOf, upheld } from '../../toolkit.ts';
 import {
   type Discard,
   isLater,

@@ -1,8 +1,7 @@
 /** Each client above its replica: the replica's clock, and which write the timestamps keep. */
 
-import { roundedLength, timeText } from '../../../core/base/words.ts';
-import { type EventId, type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, EventId, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, roundedLength, stateOf, timeText } from '../../toolkit.ts';
 import { compareTimes, isLater, lastStep, messageAt, type Version } from '../algorithm/messages.ts';
 import { type Replica, replica, seenBy } from '../algorithm/replica.ts';
 import { isHybrid, leadOf, NOTABLE_LEAD } from '../story/lead.ts';

@@ -1,6 +1,5 @@
 /** How far timestamps run ahead of the clocks. The HLC bounds that, and the naive clock does not (Kulkarni et al. 2014, §3.2). */
-import { MS, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import { courseOf } from '../../../draw/scene/clocks/course.ts';
+import { courseOf, MS, type RunSoFar, statesIn, type World } from '../../toolkit.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
 import { options, tickOf } from '../algorithm/options.ts';
 import { replica } from '../algorithm/replica.ts';

@@ -1,10 +1,9 @@
 /** Whether the replicas agree at the end, and which accepted writes were lost. */
 
 import { say } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import { type EndedRun, livingStates, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { survivorsDo } from '../../common/replication.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, roundedLength, type World } from '../../toolkit.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 import { largestLead, lastingLead, NOTABLE_LEAD } from './lead.ts';

@@ -1,9 +1,7 @@
 /** How timestamps are shown, and which writes they have cost. */
 
-import { timeText } from '../../../core/base/words.ts';
-import type { Rule } from '../../../core/rules/rule.ts';
-import { type FoundStep, MS, type Scenario, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
+import type { FoundStep, Rule, Scenario, Trace, World } from '../../toolkit.ts';
+import { MS, partitionedLinks, statesIn, timeText } from '../../toolkit.ts';
 import { laterPairWins, receiveCount, receiveTime, sendCount, sendTime } from '../algorithm/hlc.ts';
 import { lastStep, type Stamp, stepsIn, type Version, withCount } from '../algorithm/messages.ts';
 import { tickOf } from '../algorithm/options.ts';

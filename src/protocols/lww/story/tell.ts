@@ -1,16 +1,8 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
 
 import { say, type Words } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import type { Rule } from '../../../core/rules/rule.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type MessageQuery,
-  narration,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, MessageQuery, Rule, Telling } from '../../toolkit.ts';
+import { narration, roundedLength, stateIn } from '../../toolkit.ts';
 import { laterPairWins, receiveTime } from '../algorithm/hlc.ts';
 import {
   compareTimes,

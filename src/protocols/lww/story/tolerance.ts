@@ -1,6 +1,6 @@
 import { say } from '#say';
-import { independentReplicas, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { replicaReasons } from '../../common/replica-tolerance.ts';
+import { independentReplicas, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { options } from '../algorithm/options.ts';
 import { nextTime, replica } from '../algorithm/replica.ts';
 import { replicationOf, survivorsAgree } from './work.ts';

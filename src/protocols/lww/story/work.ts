@@ -1,21 +1,9 @@
 /** The work of the replicas: to answer clients, and to spread each write. */
 
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  harmMeasure,
-  livingStates,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { finalValue, type Progress, type Replication, replicationWork, replicaWait } from '../../common/replication.ts';
 import { storeClients } from '../../common/store-clients.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { count, eventsOfKind, harmMeasure, listOf, livingStates, operationWork, timeMeasure } from '../../toolkit.ts';
 import { isLater, payloadAt, stepsIn, type Version } from '../algorithm/messages.ts';
 import { tickOf } from '../algorithm/options.ts';
 import { type Replica, replica } from '../algorithm/replica.ts';

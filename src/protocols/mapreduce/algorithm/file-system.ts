@@ -1,5 +1,5 @@
 /** The global file system, which holds one output file for each reduce task (Dean and Ghemawat 2004, §3.3). */
-import { type Reaction, reducer, rulesOver } from '../../../core/sim/define.ts';
+import { type Reaction, reducer, rulesOver } from '../../toolkit.ts';
 import { executionOf, isSame, type Of, type Output, send, step, type Task } from './messages.ts';
 import { type JobInput, PAPER, type Settings } from './options.ts';
 import { miscounts, type Pairs } from './word-count.ts';

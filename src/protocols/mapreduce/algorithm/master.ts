@@ -1,5 +1,5 @@
 /** The master gives tasks to idle workers, and repeats the tasks of those that fail (Dean and Ghemawat 2004, §3). */
-import { andThen, chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { andThen, chart, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import {
   type Assignment,
   type Execution,

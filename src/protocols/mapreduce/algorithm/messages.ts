@@ -1,6 +1,5 @@
 /** The messages and steps of the master, the workers and the file system. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import { type Pairs, pairsText } from './word-count.ts';
 
 /** `map 1` or `reduce 2`. */

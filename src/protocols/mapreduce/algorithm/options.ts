@@ -1,12 +1,5 @@
 /** What a scenario can choose: options, and who takes part. */
-import {
-  type Cast,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { type Cast, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 import { inputWarning, MOST, parseInput } from './word-count.ts';
 
 export const PAPER = 'Dean and Ghemawat 2004';

@@ -1,6 +1,5 @@
 /** The user's program: counting words (Dean and Ghemawat 2004, §2.1). */
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { abridged } from '../../../core/base/words.ts';
+import { abridged, fail, ok, type Result } from '../../toolkit.ts';
 
 export type Pair = readonly [word: string, count: number];
 export type Pairs = readonly Pair[];

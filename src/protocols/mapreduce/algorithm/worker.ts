@@ -1,7 +1,6 @@
 /** A worker runs one task at a time, and serves its maps' output from its local disk (Dean and Ghemawat 2004, §3.1). */
 
-import { present } from '../../../core/base/assert.ts';
-import { chart, drawWithin, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { chart, drawWithin, type ProcessId, present, type Reaction, rulesOver } from '../../toolkit.ts';
 import { usesTemporary } from './file-system.ts';
 import {
   type Assignment,

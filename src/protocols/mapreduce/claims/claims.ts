@@ -1,17 +1,16 @@
 /** What MapReduce promises (Dean and Ghemawat 2004, §3.3). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { count, roundedLength } from '../../../core/base/words.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, LiveWorld, Step } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
-  type LiveWorld,
-  type Step,
+  count,
+  PersistentMap,
+  roundedLength,
   situationAt,
   stateOf,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { fileSystem, outputOf } from '../algorithm/file-system.ts';
 import { master } from '../algorithm/master.ts';
 import { fileOf, indexOf, steps } from '../algorithm/messages.ts';

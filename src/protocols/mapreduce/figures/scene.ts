@@ -1,9 +1,6 @@
 /** The words on their way from the map workers through the reduce workers to the files, as in the paper's figure 1. */
-import { present } from '../../../core/base/assert.ts';
-import { abridged } from '../../../core/base/words.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
-import { MAX_ROWS } from '../../../draw/scene/limits.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { abridged, cardsOf, MAX_ROWS, present, stateIn, stateOf } from '../../toolkit.ts';
 import { type FileSystem, fileSystem } from '../algorithm/file-system.ts';
 import { isCompleted, type Master, master } from '../algorithm/master.ts';
 import { fileOf, indexOf, isMap, type Output, type Region, type Task, tasksOf } from '../algorithm/messages.ts';

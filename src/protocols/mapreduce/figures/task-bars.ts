@@ -1,16 +1,6 @@
 /** Each execution of a task as a bar in the lane of its worker. */
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  fewest,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { ProcessId, RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { count, eventsOfKind, fewest, listOf, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { hasFailed, master } from '../algorithm/master.ts';
 import { type Assignment, isMap, isSame, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { FILE_SYSTEM, isWorker, MASTER } from '../algorithm/options.ts';

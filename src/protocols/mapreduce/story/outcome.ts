@@ -1,19 +1,7 @@
 /** How the job ends: with the right counts, with wrong ones, or not at all. */
 import { alreadySays, say, type Words } from '#say';
-import { present } from '../../../core/base/assert.ts';
-import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  stateIn,
-  type Telling,
-  type Trace,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { OutcomeTelling, ProcessId, Risk, RunSoFar, Telling, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, joined, listOf, present, roundedLength, stateIn, withStatus } from '../../toolkit.ts';
 import { fileSystem, outputOf } from '../algorithm/file-system.ts';
 import { dueTasks, master } from '../algorithm/master.ts';
 import { type Execution, isMap, isSame, lastReceived, lastSent, type Region, stepsIn } from '../algorithm/messages.ts';

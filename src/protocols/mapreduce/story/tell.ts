@@ -1,18 +1,8 @@
 /** The sentence of the moment. */
 import { say } from '#say';
-import { count, joined, listOf, separated } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type FocusSpec,
-  inReach,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
+import type { AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, inReach, joined, listOf, narration, separated, stateIn, withStatus } from '../../toolkit.ts';
 import { usesTemporary } from '../algorithm/file-system.ts';
 import { hasFailed, isLate, master, repeatsMaps } from '../algorithm/master.ts';
 import {

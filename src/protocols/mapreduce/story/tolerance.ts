@@ -1,7 +1,6 @@
 /** Any worker can do any task. */
 import { say } from '#say';
-import { timeText } from '../../../core/base/words.ts';
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, type Tolerance, timeText } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
 

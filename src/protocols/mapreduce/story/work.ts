@@ -1,20 +1,7 @@
 /** What the job is for, and what each process waits for. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  harmMeasure,
-  inReach,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, inReach, listOf, stateIn, timeMeasure } from '../../toolkit.ts';
 import { dueTasks, master, runnersOf } from '../algorithm/master.ts';
 import { isMap, stepsIn } from '../algorithm/messages.ts';
 import { FILE_SYSTEM, MASTER } from '../algorithm/options.ts';

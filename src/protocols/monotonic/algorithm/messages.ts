@@ -1,6 +1,5 @@
 /** Requests for the time and their replies, enough of NTP to move a clock while something is being measured; and what is measured. */
-import { inMs } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import { type EventsOf, inMs, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 
 type Round = { readonly round: number };
 

@@ -1,5 +1,5 @@
 /** The knobs; durations in µs. */
-import { defineOptions, MS, type OptionsOf } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf } from '../../toolkit.ts';
 
 export const options = defineOptions({
   job: {

@@ -1,15 +1,6 @@
 /** A process that does job after job and measures each on both of its clocks, while its time of day is kept right. */
-import {
-  type ClockReading,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  stepClock,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { ClockReading, ProcessId, ProcessInput, Reaction, WithReading } from '../../toolkit.ts';
+import { reducer, rulesOver, startTimer, stepClock } from '../../toolkit.ts';
 import { type Measured, type MeasureEvent, type Of, send, step } from './messages.ts';
 import type { MeasureOptions } from './options.ts';
 

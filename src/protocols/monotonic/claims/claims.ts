@@ -1,6 +1,5 @@
 /** What a measured duration must never be, and what a jump of the clock makes of one. */
-import { inMs } from '../../../core/base/words.ts';
-import { broken, type Claim, type EventId, situationAt, stateOf, type TrueTime } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, inMs, situationAt, stateOf, type TrueTime } from '../../toolkit.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { measureProcess } from '../algorithm/process.ts';
 

@@ -1,17 +1,7 @@
 /** One job on both clocks of its process, and how far all clocks are from true time. */
 
-import { type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
-import { courseOf, pointAt } from '../../../draw/scene/clocks/course.ts';
-import { clocksScene } from '../../../draw/scene/clocks/scene.ts';
-import {
-  heightAt,
-  type Pair,
-  type Scene,
-  tiles,
-  timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, World, XyChart, XyElement } from '../../toolkit.ts';
+import { clocksScene, courseOf, heightAt, pointAt, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { measureProcess } from '../algorithm/process.ts';
 import { durationText, hasDrifted, isMismeasured, trueLength } from '../story/tell.ts';

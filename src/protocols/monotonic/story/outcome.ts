@@ -1,7 +1,6 @@
 /** Whether a jump of the time of day has spoiled a duration. */
 import { say } from '#say';
-import { count } from '../../../core/base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import { count, type OutcomeTelling, type RunSoFar, type World } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { durationText, isMismeasured, SAME } from './tell.ts';
 

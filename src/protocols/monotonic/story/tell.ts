@@ -1,17 +1,8 @@
 /** Tells what a job took on either clock, and when the time of day is set. */
 
 import { say } from '#say';
-import { inMs, lengthText } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type FoundStep,
-  narration,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { courseOf } from '../../../draw/scene/clocks/course.ts';
-import { heightAt } from '../../../draw/scene/xy-chart/parts.ts';
+import type { AtEvent, AtStep, FoundStep, Telling, Trace } from '../../toolkit.ts';
+import { courseOf, heightAt, inMs, lengthText, narration } from '../../toolkit.ts';
 import type { Measured, messages, steps } from '../algorithm/messages.ts';
 import { correctionOf } from '../algorithm/process.ts';
 

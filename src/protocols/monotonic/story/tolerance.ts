@@ -1,4 +1,4 @@
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, type Tolerance } from '../../toolkit.ts';
 
 const ONLY_TIME_OF_DAY = 'Replies of {server} set only the time of day, and jobs are timed with the monotonic clock.';
 

@@ -1,19 +1,8 @@
 /** The workers are there to time their jobs. They can do that without the time server. */
 import { say } from '#say';
-import {
-  countMeasure,
-  type EndedRun,
-  harmMeasure,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, stateIn, timeMeasure } from '../../toolkit.ts';
 import { lastSent, stepsIn } from '../algorithm/messages.ts';
 import { measureProcess } from '../algorithm/process.ts';
 import { durationText, isMismeasured } from './tell.ts';

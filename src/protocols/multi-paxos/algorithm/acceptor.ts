@@ -1,6 +1,7 @@
 /** A server as acceptor: it promises and accepts unless it has promised a higher ballot (Paxos Made Simple, §2.2). */
-import { weigh } from '../../../core/sim/define.ts';
+
 import { type Ballot, isSame } from '../../consensus/algorithm/ballot.ts';
+import { weigh } from '../../toolkit.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';
 import { type Next, NO_BALLOT, rule, type Server } from './state.ts';
 

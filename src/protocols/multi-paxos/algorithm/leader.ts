@@ -1,7 +1,7 @@
 /** A server as proposer: phase 1 once for all slots, then phase 2 for each command (Paxos Made Simple, §3). */
-import { present } from '../../../core/base/assert.ts';
-import { andThen, type Effect, type ProcessId } from '../../../core/sim/define.ts';
+
 import type { Ballot } from '../../consensus/algorithm/ballot.ts';
+import { andThen, type Effect, type ProcessId, present } from '../../toolkit.ts';
 import { acceptedFrom, follow } from './acceptor.ts';
 import { learn } from './learner.ts';
 import { type Entry, type Of, type Proposal, type Reason, send, step } from './messages.ts';

@@ -1,6 +1,7 @@
 /** A server as learner: it hears of chosen values in any order, and applies them in the order of their slots. */
-import { andThen } from '../../../core/sim/define.ts';
+
 import { applyEntry, lastRequest } from '../../smr/algorithm/state-machine.ts';
+import { andThen } from '../../toolkit.ts';
 import { follow } from './acceptor.ts';
 import { type Entry, type Of, send, step } from './messages.ts';
 import { BATCH, type Next, rule, type Server } from './state.ts';

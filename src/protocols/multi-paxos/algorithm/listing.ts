@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { mayFollow } from './acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport } from './leader.ts';
 import { isNew } from './learner.ts';

@@ -1,7 +1,8 @@
 /** The messages and steps of Multi-Paxos. Each slot of the log is one instance of Paxos; slots count from 1. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+
 import { type Ballot, ballotText } from '../../consensus/algorithm/ballot.ts';
 import { type Command, commandText, isSameCommand } from '../../smr/algorithm/state-machine.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export { commandText, isSameCommand };
 

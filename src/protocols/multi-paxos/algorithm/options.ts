@@ -1,5 +1,5 @@
 /** The options of Multi-Paxos. Timeouts have the names and defaults of Raft's, so that runs compare. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE = 'Lamport, Paxos Made Simple, 2001';
 export const SESSIONS_SOURCE = 'van Renesse, Altinbuken, Paxos Made Moderately Complex, 2015';

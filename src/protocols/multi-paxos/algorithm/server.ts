@@ -1,6 +1,7 @@
 /** A server's statechart. Timeouts choose the leader; safety does not depend on there being only one. */
-import { chart, drawWithin } from '../../../core/sim/define.ts';
+
 import { isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
+import { chart, drawWithin } from '../../toolkit.ts';
 import { accept, follow, mayFollow, promise, refuse } from './acceptor.ts';
 import { countAccepted, countPromise, hasEnoughPromises, keepLeading, prepare, serve, takeOver } from './leader.ts';
 import { handleHeartbeat, learnAll, sendChosen } from './learner.ts';

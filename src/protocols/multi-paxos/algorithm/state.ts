@@ -1,9 +1,8 @@
 /** What a server holds. Each server is acceptor and learner, and may become the leader (Paxos Made Simple, §3). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+
 import type { Ballot } from '../../consensus/algorithm/ballot.ts';
 import { EMPTY, type State } from '../../smr/algorithm/state-machine.ts';
+import { PersistentMap, PersistentVector, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import type { Entry, Proposal } from './messages.ts';
 import type { Input } from './options.ts';
 

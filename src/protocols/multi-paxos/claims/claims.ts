@@ -1,16 +1,8 @@
 /** What Multi-Paxos promises, and the moments at which it differs from a simple log. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Step,
-  situationAt,
-  stateOf,
-} from '../../../core/sim/define.ts';
+
 import { ballotText } from '../../consensus/algorithm/ballot.ts';
+import type { Claim, EventId, ProcessId, Step } from '../../toolkit.ts';
+import { broken, linearizabilityMonitor, PersistentMap, situationAt, stateOf } from '../../toolkit.ts';
 import { votesFor } from '../algorithm/leader.ts';
 import { commandText, type Entry, isSameCommand, steps } from '../algorithm/messages.ts';
 import { SESSIONS_SOURCE, SOURCE } from '../algorithm/options.ts';

@@ -1,17 +1,8 @@
 /** Each server's latest slots: what is accepted in which ballot, what is chosen, and where the holes are. */
 
-import type { Span } from '../../../core/scene/scene.ts';
-import {
-  type EventId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { isBelow } from '../../consensus/algorithm/ballot.ts';
+import type { Card, Cell, EventId, ProcessState, RunSoFar, Scene, Span, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, firstInMiddle, stateOf, statesIn } from '../../toolkit.ts';
 import { commandText, isSameCommand, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { type Server, slotsBetween } from '../algorithm/state.ts';

@@ -1,6 +1,6 @@
-import { statesIn, type World } from '../../../core/sim/define.ts';
 import type { Cluster } from '../../common/leader.ts';
 import { compareBallots } from '../../consensus/algorithm/ballot.ts';
+import { statesIn, type World } from '../../toolkit.ts';
 import { server } from '../algorithm/server.ts';
 
 const NO_BALLOT = { round: 0, process: '' };

@@ -1,16 +1,8 @@
 /** How a run ends: whether there is a leader, and one log. */
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type OutcomeTelling,
-  type Risk,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { tellNoLeader, workingLeader } from '../../common/leader.ts';
+import type { EndedRun, OutcomeTelling, Risk, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, statesIn } from '../../toolkit.ts';
 import { commandText, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { clusterOf } from './cluster.ts';

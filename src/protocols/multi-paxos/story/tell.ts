@@ -1,21 +1,12 @@
 /** The two phases, and what a new leader does with each open slot. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  stateIn,
-  statesIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { lackOfMajority, whyNoLeader } from '../../common/leader.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
+import type { AtEvent, AtStep, MessageQuery, Occasion, Telling } from '../../toolkit.ts';
+import { joined, narration, stateIn, statesIn } from '../../toolkit.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';

@@ -1,5 +1,5 @@
 /** A majority is enough to lead and to choose. */
-import { majorityNeed, reasonTable, successions, type Tolerance } from '../../../core/sim/define.ts';
+import { majorityNeed, reasonTable, successions, type Tolerance } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {

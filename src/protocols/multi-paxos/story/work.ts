@@ -2,20 +2,11 @@
 
 import { say, type Words } from '#say';
 import { lastLeader, nobody } from '#strings/common-cluster.ts';
-import {
-  fewest,
-  harmMeasure,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { clusterWait, leaderWork, oldLeaderOf, roleIn, workingLeader } from '../../common/leader.ts';
 import { appliedWork } from '../../common/unapplied.ts';
 import { ballotText, compareBallots } from '../../consensus/algorithm/ballot.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { fewest, harmMeasure, stateIn } from '../../toolkit.ts';
 import { hasEnoughAccepts, hasEnoughPromises, votesFor } from '../algorithm/leader.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

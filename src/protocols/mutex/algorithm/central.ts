@@ -1,5 +1,5 @@
 /** A coordinator grants requests in the order of their arrival: 3 messages an entry (Coulouris et al., §15.2). */
-import type { Effect, ProcessId } from '../../../core/sim/define.ts';
+import type { Effect, ProcessId } from '../../toolkit.ts';
 import { send } from './messages.ts';
 import { SOURCE } from './options.ts';
 import {

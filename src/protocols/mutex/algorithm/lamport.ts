@@ -2,7 +2,7 @@
  * Every process keeps the queue of all requests: 3(n−1) messages an entry (Lamport 1978, rules 1 to 5). As in most
  * textbooks, a process waits for a reply from each other one; the paper also takes any other later message.
  */
-import { andThen, type ProcessId } from '../../../core/sim/define.ts';
+import { andThen, type ProcessId } from '../../toolkit.ts';
 import { type Stamped, type StampedMessage, send } from './messages.ts';
 import {
   type Algorithm,

@@ -1,5 +1,5 @@
 /** The four algorithms as the page lists them, their usual mistakes, and for each a flaw that lets two nodes in. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { grants } from './central.ts';
 import { inOrder } from './lamport.ts';
 import { OUR_RULE } from './options.ts';

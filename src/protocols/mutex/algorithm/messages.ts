@@ -1,5 +1,5 @@
 /** The messages and steps of the four algorithms. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /**
  * `timestamp` is that of the request, also in the messages that answer or end it: a late copy then does no harm.

@@ -1,5 +1,5 @@
 /** The statechart that all four algorithms share: a process is idle, waits, or is inside the critical section. */
-import { andThen, chart } from '../../../core/sim/define.ts';
+import { andThen, chart } from '../../toolkit.ts';
 import { central } from './central.ts';
 import { lamport } from './lamport.ts';
 import { type Message, step } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The options of mutual exclusion. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE = 'Coulouris, Dollimore, Kindberg, Blair 2012, §15.2';
 export const OUR_RULE = 'This lab: the published algorithms have no restarts';

@@ -1,5 +1,5 @@
 /** A reply is a permission, and is deferred while one's own request goes first: 2(n−1) messages an entry. */
-import { andThen } from '../../../core/sim/define.ts';
+import { andThen } from '../../toolkit.ts';
 import { send, step } from './messages.ts';
 import {
   type Algorithm,

@@ -1,7 +1,6 @@
 /** What a process knows, and the rules that the algorithms share. */
 
-import { byRank } from '../../../core/base/rank.ts';
-import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { byRank, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type Message, type StampedMessage, step } from './messages.ts';
 import { type Input, OUR_RULE } from './options.ts';
 

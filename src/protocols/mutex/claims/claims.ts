@@ -1,16 +1,6 @@
 /** What mutual exclusion promises: one inside at a time, and everybody's turn comes. */
-import { listOf } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Situation,
-  situationAt,
-  type TraceEvent,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, ProcessId, Situation, TraceEvent } from '../../toolkit.ts';
+import { broken, listOf, situationAt, undecided, upheld } from '../../toolkit.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 

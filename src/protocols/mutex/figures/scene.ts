@@ -1,15 +1,7 @@
 /** Who is inside, what each of the others waits for, and what the entries have cost. */
 
-import {
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Cell, ProcessId, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, stateOf, statesIn, withStatus } from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';
 import { node } from '../algorithm/node.ts';

@@ -1,17 +1,8 @@
 /** The messages over time, and when each node is in the critical section. */
 
-import type { XyElement } from '../../../core/scene/xy-chart.ts';
-import {
-  eventsOfKind,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { journeyElements, journeysSince, recentTimes } from '../../common/message-elements.ts';
+import type { ProcessId, RunSoFar, Scenario, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { cardsOf, eventsOfKind, firstInMiddle, statesIn } from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

@@ -1,6 +1,6 @@
 /** Why two nodes are inside at once. */
 import { say } from '#say';
-import type { MessageQuery, Occasion, Telling } from '../../../core/sim/define.ts';
+import type { MessageQuery, Occasion, Telling } from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { inOrder } from '../algorithm/lamport.ts';
 import { lastReceived, lastSent, lastStep, type Stamped } from '../algorithm/messages.ts';

@@ -1,10 +1,9 @@
 /** Who got into the critical section, and how many messages that took. */
 
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import type { FocusSpec, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { findMessages, hasArrived } from '../../../story/find-messages.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
+import type { FocusSpec, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, World } from '../../toolkit.ts';
+import { count, findMessages, hasArrived, listOf } from '../../toolkit.ts';
 import { messages, stepsIn } from '../algorithm/messages.ts';
 
 const LOSSY: Risk = {

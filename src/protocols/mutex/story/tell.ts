@@ -1,18 +1,7 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
 import { say, uncoloured, type Words } from '#say';
-import { own } from '../../../core/base/own.ts';
-import { count } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type FocusSpec,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, narration, own, stateIn, withStatus } from '../../toolkit.ts';
 import { coordinatorOf, grants } from '../algorithm/central.ts';
 import type { messages, Stamped, steps } from '../algorithm/messages.ts';
 import { algorithmOf, node } from '../algorithm/node.ts';

@@ -1,4 +1,4 @@
-import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

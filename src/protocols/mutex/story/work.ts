@@ -1,28 +1,23 @@
 /** Every node that asks should get into the critical section. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
 import {
+  count,
   countMeasure,
+  endsOf,
   eventsOfKind,
   fewest,
   harmMeasure,
   inReach,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
+  joined,
+  listOf,
   stateIn,
   stateOf,
   statesIn,
-  type Trace,
   tellObstacles,
-  type Wait,
-  type Work,
-  type World,
   withStatus,
-} from '../../../core/sim/define.ts';
-import { endsOf } from '../../../story/find-messages.ts';
+} from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';
 import { messageAt } from '../algorithm/messages.ts';

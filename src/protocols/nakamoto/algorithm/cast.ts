@@ -1,5 +1,5 @@
 /** Who takes part: miners, who own one coin each, and perhaps a shop. */
-import type { Cast, ProcessId } from '../../../core/sim/define.ts';
+import type { Cast, ProcessId } from '../../toolkit.ts';
 
 export const SHOP = 'S1';
 const MINERS = ['M1', 'M2', 'M3', 'M4', 'M5', 'M6'];

@@ -1,6 +1,5 @@
 /** Blocks and chains (Nakamoto 2008, §3 and §4). A readable id stands for a block's hash. */
-import type { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { PersistentMap, ProcessId } from '../../toolkit.ts';
 
 /** Each miner owns one coin, so two payments of one payer conflict. */
 export type Payment = { readonly payer: ProcessId; readonly payee: ProcessId };

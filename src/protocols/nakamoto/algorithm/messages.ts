@@ -1,6 +1,5 @@
 /** What nodes send each other (Nakamoto 2008, §5), and the steps that they record. */
-import { count } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import type { Block, Payment } from './chain.ts';
 
 /** Consecutive blocks, oldest first. */

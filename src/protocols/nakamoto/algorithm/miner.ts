@@ -1,6 +1,5 @@
 /** A miner. It is honest (Nakamoto 2008, §5) until the user makes it attack (§11). */
-import { ln } from '../../../core/base/elementary.ts';
-import { chart, draw, type Effect, type Reaction, startTimer } from '../../../core/sim/define.ts';
+import { chart, draw, type Effect, ln, type Reaction, startTimer } from '../../toolkit.ts';
 import { initialOf, isMiner, SHOP } from './cast.ts';
 import { type Block, blocksAfter, type Chain, confirmationsOf, extended, type Payment, spendOf } from './chain.ts';
 import { type BlocksEvent, type NodeEvent, type Of, send, step } from './messages.ts';

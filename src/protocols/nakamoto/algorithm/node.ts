@@ -1,6 +1,5 @@
 /** The rules of every node, miner or shop: check blocks, keep all branches, follow the longest (Nakamoto 2008, §5). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, rulesOver, weigh } from '../../../core/sim/define.ts';
+import { type Effect, PersistentMap, type ProcessId, type Reaction, rulesOver, weigh } from '../../toolkit.ts';
 import {
   type Block,
   blocksAfter,

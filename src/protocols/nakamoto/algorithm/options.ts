@@ -1,7 +1,6 @@
 /** What a scenario can choose: mining power, and the patience of shop and attacker. */
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { abridged, count } from '../../../core/base/words.ts';
-import { defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../../core/sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Result } from '../../toolkit.ts';
+import { abridged, count, defineOptions, fail, MS, ok } from '../../toolkit.ts';
 import { isMiner } from './cast.ts';
 
 export const options = defineOptions({

@@ -1,5 +1,5 @@
 /** The shop: a node that does not mine, and gives a bike for a payment with enough confirmations (Nakamoto 2008, §11). */
-import { andThen, type ProcessId, type Reaction, reducer, type Snapshot, stateOf } from '../../../core/sim/define.ts';
+import { andThen, type ProcessId, type Reaction, reducer, type Snapshot, stateOf } from '../../toolkit.ts';
 import { SHOP } from './cast.ts';
 import { type Chain, confirmationsOf, spendOf } from './chain.ts';
 import { type BlocksEvent, type NodeEvent, step } from './messages.ts';

@@ -1,17 +1,6 @@
 /** What the longest-chain rule promises. That a payment stays is only probable (§11), so it is not a claim. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  allConnected,
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type Step,
-  situationAt,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Step } from '../../toolkit.ts';
+import { allConnected, broken, PersistentMap, situationAt, upheld } from '../../toolkit.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { nodeOf } from '../algorithm/shop.ts';
 

@@ -1,8 +1,7 @@
 /** The figure: the latest blocks of all miners as one tree, and the block on which each node stands. */
 
-import type { TreeBlock } from '../../../core/scene/scene.ts';
-import { type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, ProcessState, RunSoFar, Scene, Trace, TreeBlock, World } from '../../toolkit.ts';
+import { cardsOf, stateOf } from '../../toolkit.ts';
 import { SHOP } from '../algorithm/cast.ts';
 import { type Block, confirmationsOf, GENESIS } from '../algorithm/chain.ts';
 import { stepsIn } from '../algorithm/messages.ts';

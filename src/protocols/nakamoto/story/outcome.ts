@@ -1,15 +1,7 @@
 /** How a run ends: whether the shop is paid, and all follow one chain. */
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, ProcessId, Risk, RunSoFar, World } from '../../toolkit.ts';
+import { count, joined, listOf, statesIn } from '../../toolkit.ts';
 import { SHOP } from '../algorithm/cast.ts';
 import { blocksAfter, spendOf } from '../algorithm/chain.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

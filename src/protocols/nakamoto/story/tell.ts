@@ -1,20 +1,17 @@
 /** The sentences above the figure. */
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type Occasion,
-  type ProcessId,
-  type Scenario,
-  type StepsOf,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TrueTime,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
+import type {
+  AtEvent,
+  AtStep,
+  Occasion,
+  ProcessId,
+  Scenario,
+  StepsOf,
+  Telling,
+  Trace,
+  TrueTime,
+} from '../../toolkit.ts';
+import { count, isInForce, joined, listOf, narration, stateIn } from '../../toolkit.ts';
 import { isMiner, SHOP } from '../algorithm/cast.ts';
 import {
   type Blocks,

@@ -1,4 +1,4 @@
-import { type Incident, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, type ProcessId, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { isMiner } from '../algorithm/cast.ts';
 import { blocksAfter } from '../algorithm/chain.ts';
 import type { messages, steps } from '../algorithm/messages.ts';

@@ -1,22 +1,8 @@
 /** What the system is for: one growing chain, and payments that the shop can rely on. */
 import { say } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  harmMeasure,
-  inReach,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type TrueTime,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
+import type { Job, Measure, ProcessId, RunSoFar, TrueTime, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, harmMeasure, inReach, stateIn, statesIn } from '../../toolkit.ts';
 import { SHOP } from '../algorithm/cast.ts';
 import { confirmationsOf, spendOf } from '../algorithm/chain.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

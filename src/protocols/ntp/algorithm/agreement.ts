@@ -1,6 +1,7 @@
 /** The correction that most servers agree on (RFC 5905 §11.2.1). */
-import type { ProcessId } from '../../../core/sim/define.ts';
+
 import { type Interval, mostShared } from '../../common/marzullo.ts';
+import type { ProcessId } from '../../toolkit.ts';
 import type { Exchange } from './messages.ts';
 
 export interface Agreement {

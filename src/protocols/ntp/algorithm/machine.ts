@@ -1,5 +1,5 @@
 /** One chart for both parts: a server replies to one request after the other, a client asks, listens and corrects. */
-import { chart, slewClock, type WithReading } from '../../../core/sim/define.ts';
+import { chart, slewClock, type WithReading } from '../../toolkit.ts';
 import type { NtpEvent } from './messages.ts';
 import {
   createState,

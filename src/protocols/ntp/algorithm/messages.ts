@@ -1,6 +1,5 @@
 /** What a client of NTP and its servers say to each other. */
-import { inMs } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import { type EventsOf, inMs, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 
 /** Rounds of one life of a process: the next life's begin above them. */
 export const ROUNDS_A_LIFE = 1_000_000;

@@ -1,5 +1,5 @@
 /** The knobs of NTP; durations in µs. */
-import { defineOptions, MS, type OptionsOf, type Scenario } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type Scenario } from '../../toolkit.ts';
 
 export const options = defineOptions({
   servers: {

@@ -1,16 +1,6 @@
 /** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  rulesOver,
-  slewClock,
-  startTimer,
-  stepClock,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../toolkit.ts';
+import { cancelTimer, Queue, rulesOver, slewClock, startTimer, stepClock } from '../../toolkit.ts';
 import { type Agreement, agreementOf } from './agreement.ts';
 import { type Correction, type Exchange, type Of, ROUNDS_A_LIFE, send, step } from './messages.ts';
 import type { NtpOptions } from './options.ts';

@@ -1,16 +1,6 @@
 /** What NTP promises, and on what conditions. */
-import { present } from '../../../core/base/assert.ts';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  situationAt,
-  type TraceEvent,
-  type TrueTime,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { broken, inMs, present, situationAt } from '../../toolkit.ts';
 import { detailOf, type Exchange, steps } from '../algorithm/messages.ts';
 
 /** Clocks are cut off to whole µs wherever their rate changes or they are read: some of that adds up. */

@@ -1,9 +1,6 @@
 /** The clocks, and what the corrections do to them. */
 
-import type { RunSoFar, World } from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
-import { clocksScene } from '../../../draw/scene/clocks/scene.ts';
-import type { Scene, XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import { amount, clocksScene, type RunSoFar, type Scene, type World, type XyElement } from '../../toolkit.ts';
 import { correctionsIn, errorText, type Judged, NOTICEABLE, spoils } from '../story/corrections.ts';
 import { worstClient } from '../story/outcome.ts';
 

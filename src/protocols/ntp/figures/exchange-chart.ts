@@ -1,24 +1,18 @@
 /** A client's latest round. With one server: two messages and four timestamps. With several: where their answers agree. */
 
-import { abridged, inMs } from '../../../core/base/words.ts';
+import type { EventId, ProcessId, RunSoFar, Scene, Trace, World, XyChart, XyElement } from '../../toolkit.ts';
 import {
-  type EventId,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { amount, signed } from '../../../draw/scene/clocks/clock-track.ts';
-import { courseOf, pointAt } from '../../../draw/scene/clocks/course.ts';
-import {
+  abridged,
+  amount,
+  courseOf,
+  inMs,
   messageElements,
-  type Scene,
+  pointAt,
+  signed,
+  stateIn,
   tiles,
   timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+} from '../../toolkit.ts';
 import { intervalOf } from '../algorithm/agreement.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
 import { lastSent, stepsIn } from '../algorithm/messages.ts';

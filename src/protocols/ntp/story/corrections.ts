@@ -1,17 +1,8 @@
 /** Holds a client’s corrections against true time, which only the lab knows. */
 
 import { say, type Words } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import type { EventId, ProcessId, Trace, TrueTime, World } from '../../toolkit.ts';
+import { amount, eventsOfKind, roundedLength, statesIn } from '../../toolkit.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
 import { type Correction, lastSent, stepsIn } from '../algorithm/messages.ts';
 import { readExchange } from './exchange-reading.ts';

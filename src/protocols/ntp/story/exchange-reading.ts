@@ -1,6 +1,5 @@
 /** The exchange under way at the playhead, read off a trace: its four timestamps, as far as they have been taken. */
-import { present } from '../../../core/base/assert.ts';
-import type { EventId, ProcessId, Trace, TrueTime } from '../../../core/sim/define.ts';
+import { type EventId, type ProcessId, present, type Trace, type TrueTime } from '../../toolkit.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
 
 export interface Timestamp {

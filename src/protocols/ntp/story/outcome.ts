@@ -1,10 +1,8 @@
 /** How far the worst client’s clock is off at the end, and why. */
 
 import { say, type Words } from '#say';
-import { joined, timeText } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World } from '../../../core/sim/define.ts';
-import type { ProcessState } from '../../../core/sim/world.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import type { OutcomeTelling, ProcessState, RunSoFar, World } from '../../toolkit.ts';
+import { amount, joined, stateIn, tellObstacles, timeText } from '../../toolkit.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
 import { delayOf, isMajority, isSlewed, offsetOf } from '../algorithm/state.ts';
 import {

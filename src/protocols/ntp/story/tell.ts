@@ -1,7 +1,7 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
 import { say, uncoloured, type Words } from '#say';
-import { inMs, joined, listOf } from '../../../core/base/words.ts';
-import { type AtArrival, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, Occasion, Telling } from '../../toolkit.ts';
+import { inMs, joined, listOf, narration } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { comparesReplies, delayOf, isMajority, isSlewed, offsetOf } from '../algorithm/state.ts';
 import {

@@ -1,4 +1,4 @@
-import { type FoundStep, type Incident, majorityNeed, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type FoundStep, type Incident, majorityNeed, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { serversIn } from './corrections.ts';
 

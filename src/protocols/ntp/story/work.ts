@@ -1,21 +1,9 @@
 /** NTP is there to correct the clients’ clocks, again and again. */
 
 import { say, uncoloured } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { retriedJobs, runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { amount, count, countMeasure, listOf, stateIn, timeMeasure } from '../../toolkit.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { delayOf, isMajority, offsetOf } from '../algorithm/state.ts';

@@ -1,5 +1,5 @@
 /** The client (§4.1): it asks the primary, then everybody, and believes a result that f + 1 replicas report. */
-import { type ClientState, retryingClient } from '../../../core/sim/define.ts';
+import { type ClientState, retryingClient } from '../../toolkit.ts';
 import { type messages, type Reply, send } from './messages.ts';
 import { type Group, primaryOf, rule } from './quorums.ts';
 import { withItem } from './state.ts';

@@ -1,6 +1,7 @@
 /** Executing committed requests in the order of their numbers (§4.2), and checkpoints (§4.3). */
-import { andThen, type Effect, type ProcessId } from '../../../core/sim/define.ts';
+
 import { applyEntry, type Command } from '../../smr/algorithm/state-machine.ts';
+import { andThen, type Effect, type ProcessId } from '../../toolkit.ts';
 import { type Entry, type Of, send, step } from './messages.ts';
 import { quorumOf } from './quorums.ts';
 import { type Next, type Replica, slotOf, toOthers, withItem, withSlot } from './state.ts';

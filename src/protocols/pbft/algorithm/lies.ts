@@ -2,7 +2,7 @@
  * What a liar does to the messages that it would honestly have sent. It cannot sign for anybody else, so it invents no
  * request, certificate or checkpoint. It can change numbers, hide certificates, invent results and stay silent.
  */
-import { draw, type HonestMessage, type Json, type ProcessId, type Scenario } from '../../../core/sim/define.ts';
+import { draw, type HonestMessage, type Json, type ProcessId, type Scenario } from '../../toolkit.ts';
 import { messageOf } from './messages.ts';
 
 export const behaviours = ['silent', 'equivocate', 'lie-to-some', 'lie-to-all', 'random'];

@@ -3,8 +3,9 @@
  * Signatures and digests are assumed, not computed: a vote carries the request itself, a certificate is written as the
  * proposal that it proves, and no liar forges either (lies.ts).
  */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+
 import { type Command, commandText, isSameCommand } from '../../smr/algorithm/state-machine.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export { commandText, isSameCommand };
 

@@ -1,6 +1,7 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
-import { andThen } from '../../../core/sim/define.ts';
+
 import type { Command } from '../../smr/algorithm/state-machine.ts';
+import { andThen } from '../../toolkit.ts';
 import { commit, isExecuted } from './execution.ts';
 import { isSameProposal, type Of, type Proposal, send, step } from './messages.ts';
 import { primaryOf, rule } from './quorums.ts';

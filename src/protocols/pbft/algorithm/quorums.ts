@@ -1,6 +1,5 @@
 /** The arithmetic of PBFT: how many may lie, how many must agree, and who is the primary. */
-import { clamp } from '../../../core/base/geometry.ts';
-import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import { clamp, type ProcessId, rulesOver } from '../../toolkit.ts';
 import type { Input } from './options.ts';
 
 /** The replicas, and the rules that they and their clients count by. */

@@ -1,5 +1,5 @@
 /** A replica's statechart. The view decides who is the primary; safety does not depend on the timer. */
-import { chart } from '../../../core/sim/define.ts';
+import { chart } from '../../toolkit.ts';
 import { catchUp, countCheckpoint, isExecuted, replyTo, sendState } from './execution.ts';
 import { type Of, type ReplicaEvent, send } from './messages.ts';
 import { handleCommit, handlePrePrepare, handlePrepare, isNew, order, withPending } from './phases.ts';

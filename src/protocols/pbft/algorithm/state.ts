@@ -1,7 +1,7 @@
 /** What a replica holds. */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+
 import { type Command, EMPTY, type State } from '../../smr/algorithm/state-machine.ts';
+import { type Effect, PersistentVector, type ProcessId, type Reaction } from '../../toolkit.ts';
 import type { Entry, Proposal, ViewChange } from './messages.ts';
 import type { Input } from './options.ts';
 import { primaryOf } from './quorums.ts';

@@ -1,5 +1,5 @@
 /** Replacing the primary (§4.4), and the rules that keep replicas in the same view (§4.5.2). */
-import { andThen, cancelTimer, startTimer } from '../../../core/sim/define.ts';
+import { andThen, cancelTimer, startTimer } from '../../toolkit.ts';
 import { adoptCheckpoint } from './execution.ts';
 import {
   isSameCommand,

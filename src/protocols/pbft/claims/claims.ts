@@ -1,18 +1,6 @@
 /** What PBFT promises while at most f replicas lie, and the moments that show why. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { count } from '../../../core/base/words.ts';
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
-  situationAt,
-  undecided,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step } from '../../toolkit.ts';
+import { broken, count, linearizabilityMonitor, PersistentMap, situationAt, undecided } from '../../toolkit.ts';
 import { FAKE } from '../algorithm/lies.ts';
 import { commandText, type Entry, isSameCommand, stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

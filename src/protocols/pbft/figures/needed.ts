@@ -1,5 +1,5 @@
 /** How many votes and replies a process's rules ask for. */
-import { changesIn, fewest, type ProcessId, type Scenario } from '../../../core/sim/define.ts';
+import { changesIn, fewest, type ProcessId, type Scenario } from '../../toolkit.ts';
 import { hasEnoughReplies } from '../algorithm/client.ts';
 import { flaws } from '../algorithm/listing.ts';
 import { isCommitted, isPrepared, votesAgain } from '../algorithm/phases.ts';

@@ -1,7 +1,19 @@
 /** The paper's figure 1, drawn from the run: a band for each phase, and the votes that a replica has counted. */
 
-import { type RunSoFar, type Scenario, statesIn, type TraceEvent, type World } from '../../../core/sim/define.ts';
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../../draw/scene/parts.ts';
+import type {
+  Badge,
+  Inbox,
+  Phase,
+  PhaseReader,
+  PhaseTally,
+  RunSoFar,
+  Scenario,
+  Scene,
+  Send,
+  TraceEvent,
+  World,
+} from '../../toolkit.ts';
+import { statesIn } from '../../toolkit.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { commandText, isSameProposal, messageOf, stepOf } from '../algorithm/messages.ts';
 import { primaryOf } from '../algorithm/quorums.ts';
@@ -88,7 +100,7 @@ function badgeOf(event: TraceEvent, { processes }: Scenario): Badge | undefined 
   }
 }
 
-function tallyOf(inbox: Inbox, scenario: Scenario): Tally | undefined {
+function tallyOf(inbox: Inbox, scenario: Scenario): PhaseTally | undefined {
   const latest = messageOf(inbox.latest);
   if (latest?.type === 'Prepare' || latest?.type === 'Commit')
     return votesOf(inbox, latest.type, latest.payload.view, scenario);
@@ -103,7 +115,7 @@ function tallyOf(inbox: Inbox, scenario: Scenario): Tally | undefined {
 }
 
 /** The votes for the proposal that the replica accepted last in this view. A vote for another one does not count. */
-function votesOf(inbox: Inbox, type: 'Prepare' | 'Commit', view: number, scenario: Scenario): Tally | undefined {
+function votesOf(inbox: Inbox, type: 'Prepare' | 'Commit', view: number, scenario: Scenario): PhaseTally | undefined {
   const { processes } = scenario;
   const { process, heard, heardInBand, done } = inbox;
   const steps = done.map(stepOf).flatMap((one) => (one?.name === 'accept' || one?.name === 'prepared' ? one : []));
@@ -125,6 +137,6 @@ function votesOf(inbox: Inbox, type: 'Prepare' | 'Commit', view: number, scenari
   return counted(votes, neededBy(process, scenario)[type]);
 }
 
-function counted(votes: Tally['votes'], needed: number): Tally {
+function counted(votes: PhaseTally['votes'], needed: number): PhaseTally {
   return { heading: `has ${votes.filter(Boolean).length}, needs ${needed}`, votes };
 }

@@ -1,14 +1,7 @@
 /** Each replica's order of requests and its votes for the next one; the client's replies. Only we see who lies. */
 
-import {
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, Row, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf, statesIn } from '../../toolkit.ts';
 import { type Client, repliesOf } from '../algorithm/client.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { type Entry, entryText, isSameCommand } from '../algorithm/messages.ts';

@@ -1,16 +1,9 @@
 /** How a run ends for the clients. */
 
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  type Scenario,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
+import type { OutcomeTelling, Risk, RunSoFar, Scenario, World } from '../../toolkit.ts';
+import { count, statesIn } from '../../toolkit.ts';
 import { isExecuted } from '../algorithm/execution.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { isSameCommand, stepsIn } from '../algorithm/messages.ts';

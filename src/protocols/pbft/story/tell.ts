@@ -1,19 +1,9 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
 
 import { say } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type FoundStep,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, AtStep, FoundStep, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { count, joined, narration, stateIn, statesIn } from '../../toolkit.ts';
 import { hasEnoughReplies } from '../algorithm/client.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import {

@@ -1,7 +1,6 @@
 /** Each phase needs a quorum of replicas. */
 import { say, type Words } from '#say';
-import { count, timeText } from '../../../core/base/words.ts';
-import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { count, type Incident, reasonTable, statesIn, type Tolerance, timeText } from '../../toolkit.ts';
 import { liarsAt } from '../algorithm/lies.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { quorumOf, toleratedLiars } from '../algorithm/quorums.ts';

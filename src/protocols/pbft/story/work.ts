@@ -1,24 +1,10 @@
 /** What the replicas are for, and what they and their clients wait for. */
 
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  fewest,
-  harmMeasure,
-  inReach,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { clientIn, currentOperation } from '../../common/retries.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, fewest, harmMeasure, inReach, operationWork, stateIn, statesIn } from '../../toolkit.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { commandText, lastSent, stepsIn } from '../algorithm/messages.ts';
 import { isCommitted, isPrepared, votesFor } from '../algorithm/phases.ts';

@@ -2,16 +2,8 @@
  * A φ accrual detector: suspicion is a level, not a verdict. How long a silence may be is learnt from the intervals
  * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
  */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  drawWithin,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Micros, ProcessId, Reaction } from '../../toolkit.ts';
+import { drawWithin, PersistentVector, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
 import type { AccrualInput } from './options.ts';

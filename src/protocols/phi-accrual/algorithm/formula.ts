@@ -2,8 +2,7 @@
  * φ by three published models. φ = n means: were the process alive, a silence as long as this would come once in 10ⁿ.
  * Deterministic to the last bit: `core/base/elementary.ts` instead of `Math`.
  */
-import { exp, lnNormalTail, softplus } from '../../../core/base/elementary.ts';
-import type { Micros } from '../../../core/sim/define.ts';
+import { exp, lnNormalTail, type Micros, softplus } from '../../toolkit.ts';
 
 export type Model = 'normal' | 'logistic' | 'exponential';
 

@@ -1,13 +1,6 @@
 /** Heartbeats, and what a detector makes of them. */
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type EventsOf,
-  type Micros,
-  message,
-  type ProcessId,
-  vocabularyOf,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, Micros, ProcessId, WithReading } from '../../toolkit.ts';
+import { inMs, message, vocabularyOf } from '../../toolkit.ts';
 
 /** `life`: how often the sender had started before; with `number` it tells new heartbeats from old ones and copies. */
 export type Heartbeat = { readonly life: number; readonly number: number };

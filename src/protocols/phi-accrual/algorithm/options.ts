@@ -1,5 +1,5 @@
 /** The options of an accrual detector, named as Akka names them where it has them; durations in µs. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   model: {

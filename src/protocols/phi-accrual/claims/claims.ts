@@ -1,18 +1,6 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { completeness } from '../../../core/check/detection/completeness.ts';
-import { trustedAgain } from '../../../core/check/detection/trusted-again.ts';
-import {
-  broken,
-  type Claim,
-  type Finding,
-  type LiveWorld,
-  type Micros,
-  type ProcessId,
-  stateOf,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+import type { Claim, Finding, LiveWorld, Micros, ProcessId, TraceEvent } from '../../toolkit.ts';
+import { broken, completeness, PersistentVector, present, stateOf, trustedAgain } from '../../toolkit.ts';
 import { detector } from '../algorithm/detector.ts';
 import { distributionOf, firstGuess, phi } from '../algorithm/formula.ts';
 import { type Heartbeat, isNewer, messageOf } from '../algorithm/messages.ts';

@@ -1,20 +1,17 @@
 /** φ climbs with silence and falls with each heartbeat. Beside it: how long the silence usually is. */
-import { present } from '../../../core/base/assert.ts';
-import { inMs } from '../../../core/base/words.ts';
-import { type Micros, type ProcessId, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
+import type { Micros, Pair, ProcessId, RunSoFar, Scene, World, XyChart, XyElement } from '../../toolkit.ts';
 import {
   heightAt,
+  inMs,
   isDown,
-  type Pair,
   pageAt,
-  type Scene,
+  present,
   scanSince,
   seriesColor,
+  stateIn,
   tiles,
   timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+} from '../../toolkit.ts';
 import { type Accrual, detector, expectedOf, learntOf, windowSize } from '../algorithm/detector.ts';
 import { chanceOf, phi } from '../algorithm/formula.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,6 +1,6 @@
 /** φ against time, and what drew it: one observer's view of one peer. */
 
-import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../toolkit.ts';
 import { stepAt } from '../algorithm/messages.ts';
 
 export interface Course {

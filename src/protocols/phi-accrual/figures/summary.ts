@@ -1,7 +1,5 @@
 /** The sentence for a whole run of one observer: its mistakes, how soon it noticed a crash, and why. */
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import type { ProcessId, Trace } from '../../../core/sim/define.ts';
-import { isDown, outagesOf, type Pair } from '../../../draw/scene/xy-chart/parts.ts';
+import { count, inMs, isDown, joined, outagesOf, type Pair, type ProcessId, type Trace } from '../../toolkit.ts';
 import { type Accrual, ignoresSilence, learntOf, windowSize } from '../algorithm/detector.ts';
 import type { Course } from './courses.ts';
 

@@ -1,7 +1,6 @@
 import { say, type Words } from '#say';
-import { count, inMs, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { falseSuspicions, longestDetection, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import { count, type EndedRun, inMs, listOf, type OutcomeTelling, type World } from '../../toolkit.ts';
 import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {

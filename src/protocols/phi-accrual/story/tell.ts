@@ -1,20 +1,10 @@
 /** Tells how long the silence is, how long it usually is, and what φ makes of it. */
 
 import { say } from '#say';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  narration,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { isDown } from '../../../draw/scene/xy-chart/parts.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import type { AtArrival, AtStep, ProcessId, Telling } from '../../toolkit.ts';
+import { inMs, isDown, narration, PersistentVector, stateIn, whySilent } from '../../toolkit.ts';
 import { detector, expectedOf, ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 import { phi } from '../algorithm/formula.ts';
 import { type About, type Heartbeat, lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';

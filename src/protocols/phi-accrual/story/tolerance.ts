@@ -1,5 +1,5 @@
-import { durationsOnly, type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
 import { isUnnoticedCrash, silenceOf } from '../../common/detection.ts';
+import { durationsOnly, type Incident, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { detector } from '../algorithm/detector.ts';
 
 /** By then the next heartbeat has ended the silence. */

@@ -1,5 +1,5 @@
-import { type ProcessId, stateIn, type Wait, type World } from '../../../core/sim/define.ts';
 import { waitForSuspects } from '../../common/detection.ts';
+import { type ProcessId, stateIn, type Wait, type World } from '../../toolkit.ts';
 import { detector, suspectsOf } from '../algorithm/detector.ts';
 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {

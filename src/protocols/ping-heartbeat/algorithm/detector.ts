@@ -2,19 +2,8 @@
  * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
-import {
-  cancelTimer,
-  drawWithin,
-  type Effect,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  type Snapshot,
-  startTimer,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction, Snapshot } from '../../toolkit.ts';
+import { cancelTimer, drawWithin, reducer, rulesOver, startTimer, stateOf } from '../../toolkit.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { believesNotice, keepsTimeout, pongSettles, restartsTimeout, timesUnheard, trustsAgain } from './detector.ts';
 
 export const listing = [

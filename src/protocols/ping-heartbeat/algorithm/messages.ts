@@ -1,5 +1,5 @@
 /** What detectors say to each other: a heartbeat is sent unasked, a ping asks for an answer. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /** `life`: how often the asker had started before. Rounds begin again with each life, so an answer names both. */

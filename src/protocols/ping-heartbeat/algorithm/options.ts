@@ -1,5 +1,5 @@
 /** The options of a detector. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   style: {

@@ -1,19 +1,8 @@
 /** What timeouts promise: that crashes are noticed, that suspicions are withdrawn, and, where delays are bounded, no mistakes. */
 
 import { bilingual } from '#language';
-import { present } from '../../../core/base/assert.ts';
-import { inMs } from '../../../core/base/words.ts';
-import { completeness } from '../../../core/check/detection/completeness.ts';
-import { heard, trustedAgain } from '../../../core/check/detection/trusted-again.ts';
-import {
-  broken,
-  HELD,
-  type LiveWorld,
-  type Micros,
-  type Monitor,
-  type ProcessId,
-  stateOf,
-} from '../../../core/sim/define.ts';
+import type { LiveWorld, Micros, Monitor, ProcessId } from '../../toolkit.ts';
+import { broken, completeness, HELD, heard, inMs, present, stateOf, trustedAgain } from '../../toolkit.ts';
 import { type Detector, detector } from '../algorithm/detector.ts';
 import * as strings from '../strings.ts';
 import { keptBetween, noPremises, PREMISE_KINDS, type Premises, premisesAfter } from './premises.ts';

@@ -2,9 +2,8 @@
  * Whether the world has kept its side: a timeout can only be right where delays and pauses have a bound.
  * Read from the trace, not from the scenario, so that a run counts by what happened in it.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
+import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { PersistentMap, PersistentVector } from '../../toolkit.ts';
 
 /** One way between two processes, as addresses name it: `S1-S2`. */
 type Link = string;

@@ -1,7 +1,7 @@
 /** On the timeline: what each node believes, wherever that is a suspicion or a mistake. */
-import { inMs } from '../../../core/base/words.ts';
-import type { LanePeriod, Scan, Scenario } from '../../../core/sim/define.ts';
+
 import { type SubjectSpans, scanBeliefs } from '../../common/belief-spans.ts';
+import { inMs, type LanePeriod, type Scan, type Scenario } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 export function periods(scenario: Pick<Scenario, 'processes' | 'duration'>): Scan<readonly LanePeriod[]> {

@@ -1,15 +1,6 @@
 /** Everybody watches everybody: how long each peer has been silent, and who is suspected for it. */
-import { lengthText } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, ProcessId, ProcessState, Row, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, eventsOfKind, lengthText, stateOf } from '../../toolkit.ts';
 import { type Detector, detector, suspectsOf, timesUnheard, trustsAgain } from '../algorithm/detector.ts';
 import { lastReceived, lastSent } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

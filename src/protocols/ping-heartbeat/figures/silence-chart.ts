@@ -1,18 +1,8 @@
 /** One node's signs of life over time, and the timeouts that run out when they stop. */
 import * as common from '#strings/scene.ts';
-import { lengthText, msText } from '../../../core/base/words.ts';
-import type { Pair, XyElement } from '../../../core/scene/xy-chart.ts';
-import {
-  eventsOfKind,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { type Journey, journeyElements, journeysSince } from '../../common/message-elements.ts';
+import type { Pair, ProcessId, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { cardsOf, eventsOfKind, firstInMiddle, lengthText, msText, stateIn, statesIn } from '../../toolkit.ts';
 import { detector } from '../algorithm/detector.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

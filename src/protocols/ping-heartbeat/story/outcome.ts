@@ -1,19 +1,8 @@
 /** The two costs of a timeout in the whole run: false suspicions, and the time until a crash is noticed. */
 import type { Words } from '#say';
-import { inMs, joined, msText } from '../../../core/base/words.ts';
-import { mistake } from '../../../core/check/detection/mistake.ts';
-import {
-  type EndedRun,
-  type FoundStep,
-  isOriginal,
-  type OutcomeTelling,
-  type Risk,
-  type Scenario,
-  stateIn,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
 import { falseSuspicions, longestDetection, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import type { EndedRun, FoundStep, OutcomeTelling, Risk, Scenario, World } from '../../toolkit.ts';
+import { inMs, isOriginal, joined, mistake, msText, stateIn, statesIn } from '../../toolkit.ts';
 import { detector, keepsTimeout, pongSettles, restartsTimeout } from '../algorithm/detector.ts';
 import { type Suspicion, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

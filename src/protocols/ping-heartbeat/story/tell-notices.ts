@@ -1,18 +1,7 @@
 /** The sentences about crash notices: who sends one, what it saves, and why none came. */
 import { say } from '#say';
-import { inMs, joined, msText } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type EventId,
-  eventsOfKind,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  type Trace,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { fateOf } from '../../../story/find-messages.ts';
+import type { AtStep, EventId, Occasion, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { eventsOfKind, fateOf, inMs, joined, msText, stateIn, withStatus } from '../../toolkit.ts';
 import { believesNotice, type Detector, detector } from '../algorithm/detector.ts';
 import type { About } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,22 +1,20 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 
 import { say, type Words } from '#say';
-import { asSentence, joined, msText } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  narration,
-  type Occasion,
-  type ProcessId,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
-import { fateOf, findMessages } from '../../../story/find-messages.ts';
-import { whySilent, whyUnanswered } from '../../../story/why/holdup.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
+import type { AtArrival, AtStep, Occasion, ProcessId, Scenario, Telling, World } from '../../toolkit.ts';
+import {
+  asSentence,
+  fateOf,
+  findMessages,
+  joined,
+  msText,
+  narration,
+  partitionedLinks,
+  stateIn,
+  whySilent,
+  whyUnanswered,
+} from '../../toolkit.ts';
 import {
   type Detector,
   detector,

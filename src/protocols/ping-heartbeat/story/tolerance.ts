@@ -1,6 +1,7 @@
 /** Which silences a timeout allows. */
-import { type Incident, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+
 import { isUnnoticedCrash, silenceOf } from '../../common/detection.ts';
+import { type Incident, reasonTable, statesIn, type Tolerance } from '../../toolkit.ts';
 import { detector } from '../algorithm/detector.ts';
 import * as strings from '../strings.ts';
 

@@ -1,5 +1,5 @@
 /** A backup: it copies the primary's log, and gives up the entries that a new primary lacks. */
-import type { Effect, Reaction } from '../../../core/sim/define.ts';
+import type { Effect, Reaction } from '../../toolkit.ts';
 import { appended, entriesAfter, epochAt, lastPossibleMatch } from './log.ts';
 import { type Of, send, step } from './messages.ts';
 import { VIEW_CHANGE } from './options.ts';

@@ -1,5 +1,5 @@
 /** A client writes to the server that it believes is the primary. It reads there too, or from a backup of its own. */
-import { type ClientState, nextServer, type ProcessId, retryingClient } from '../../../core/sim/define.ts';
+import { type ClientState, nextServer, type ProcessId, retryingClient } from '../../toolkit.ts';
 import { type messages, send, step } from './messages.ts';
 import { serversOf } from './options.ts';
 

@@ -2,7 +2,7 @@
  * The monitor. When the primary is silent it fences the servers with a new epoch, and promotes the one with the newest
  * log. Logs are compared as in the view change of Viewstamped Replication (Liskov, Cowling 2012, §4.2).
  */
-import { chart, fewest, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { chart, fewest, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type Message, type Of, type Position, send, step } from './messages.ts';
 import { type Input, type Settings, serversOf, VIEW_CHANGE } from './options.ts';
 

@@ -1,7 +1,5 @@
 /** A server's log. Each slot also holds the data as of its entry, so a rollback only has to shorten the log. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { PersistentMap, type PersistentVector, type ProcessId } from '../../toolkit.ts';
 import type { Entry, Write } from './messages.ts';
 
 interface Data {

@@ -2,7 +2,7 @@
  * Whose copies the primary counts. With `dropDead` it proposes the servers that answer it, and the monitor decides.
  * During a change a write needs its copies among both the old and the new members, as in Raft's joint consensus (§6).
  */
-import { fewest, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId, type Reaction } from '../../toolkit.ts';
 import { type Of, send } from './messages.ts';
 import { copiesNeeded } from './options.ts';
 import { rule, type Server } from './state.ts';

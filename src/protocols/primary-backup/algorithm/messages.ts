@@ -1,6 +1,5 @@
 /** What clients, servers and the monitor say to each other. Log indexes count from 1. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 type Epoch = { readonly epoch: number };
 export type Pair = { readonly key: string; readonly value: string };

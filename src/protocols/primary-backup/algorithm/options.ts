@@ -1,12 +1,5 @@
 /** What a scenario can choose: options, and which process is the monitor. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   ack: {

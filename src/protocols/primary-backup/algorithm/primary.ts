@@ -1,5 +1,5 @@
 /** The primary: it appends writes, ships its log, and acknowledges a write once it has enough copies. */
-import { type Effect, type ProcessId, type Reaction, startTimer } from '../../../core/sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, startTimer } from '../../toolkit.ts';
 import { appended, entriesAfter, entryAt, epochAt, lastPossibleMatch, latestOf } from './log.ts';
 import { hasEnoughCopies } from './members.ts';
 import { type Of, send, step, type Write } from './messages.ts';

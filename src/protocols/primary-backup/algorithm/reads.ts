@@ -1,5 +1,5 @@
 /** Reads. A server answers from its own committed log, once that reaches as far as the read asks for. */
-import type { Effect, Reaction } from '../../../core/sim/define.ts';
+import type { Effect, Reaction } from '../../toolkit.ts';
 import { valueAt } from './log.ts';
 import { type Of, type Read, send, step } from './messages.ts';
 import { rule, type Server } from './state.ts';

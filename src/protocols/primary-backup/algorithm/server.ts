@@ -1,5 +1,5 @@
 /** A server is the primary, a backup, or fenced: it knows of a new epoch, but not yet of its primary. */
-import { chart, type Reaction } from '../../../core/sim/define.ts';
+import { chart, type Reaction } from '../../toolkit.ts';
 import { acceptsLog, copy, rejectsLog } from './backup.ts';
 import { adoptMembers, noteAlive, reviewMembers } from './members.ts';
 import { type Message, type Of, send } from './messages.ts';

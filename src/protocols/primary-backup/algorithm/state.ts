@@ -1,6 +1,5 @@
 /** What a server holds, as primary or as backup. */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import { PersistentVector, type ProcessId, rulesOver } from '../../toolkit.ts';
 import type { Log } from './log.ts';
 import type { Entry, Read } from './messages.ts';
 import { type Input, isMonitor, type Settings, serversOf } from './options.ts';

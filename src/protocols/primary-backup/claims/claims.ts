@@ -1,21 +1,15 @@
 /** What each setting promises. Where it promises nothing, a situation marks the lost write or the stale read. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Step,
+  linearizabilityMonitor,
+  PersistentMap,
+  PersistentVector,
+  present,
   situationAt,
   stateOf,
-  type TraceEvent,
   undecided,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { contains } from '../algorithm/log.ts';
 import { misses, pairText, stepOf, steps } from '../algorithm/messages.ts';
 import { isMonitor, VIEW_CHANGE } from '../algorithm/options.ts';

@@ -1,23 +1,7 @@
 /** Each server's log, who is the primary, and what a failover has lost. */
 
-import { count } from '../../../core/base/words.ts';
-import {
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  firstInMiddle,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, Row, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, count, firstInMiddle, stateOf, statesIn } from '../../toolkit.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { keepsEpoch, logsNeeded, type Monitor, monitor } from '../algorithm/failover.ts';
 import { contains, entriesAfter, entryAt } from '../algorithm/log.ts';

@@ -1,6 +1,5 @@
 /** Which answers to clients have turned out false. The figure, the sentences and the outcome agree on it. */
-import { count, listOf } from '../../../core/base/words.ts';
-import { type EventId, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { count, type EventId, listOf, statesIn, type Trace, type World } from '../../toolkit.ts';
 import { contains } from '../algorithm/log.ts';
 import { type Answer, misses, pairText, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

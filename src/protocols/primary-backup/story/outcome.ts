@@ -1,9 +1,8 @@
 /** What the clients are left with: lost writes, stale reads, or neither. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type EndedRun, joined, type OutcomeTelling, type World } from '../../toolkit.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { hasEnoughLogs, isNewerLog } from '../algorithm/failover.ts';
 import { mayCommit } from '../algorithm/members.ts';

@@ -1,8 +1,8 @@
 /** The settings that give up a promise. The same sentence warns of the damage and explains it. */
 
 import { say } from '#say';
-import { type Risk, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type Risk, type RunSoFar, statesIn, type World } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isMonitor, type Options } from '../algorithm/options.ts';
 import { server } from '../algorithm/server.ts';

@@ -1,19 +1,9 @@
 /** The sentences of lost writes, stale reads and two primaries. */
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type MessageQuery,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { isUp } from '../../common/store-work.ts';
+import type { AtStep, MessageQuery, Occasion, ProcessId, Telling, Trace, World } from '../../toolkit.ts';
+import { joined, stateIn, statesIn } from '../../toolkit.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { hasEnoughLogs, isNewerLog } from '../algorithm/failover.ts';
 import { contains } from '../algorithm/log.ts';

@@ -1,23 +1,20 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
 
 import { say, type Words } from '#say';
-import { count, joined, lengthText, listOf } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  inReach,
-  narration,
-  type Occasion,
-  type RunSoFar,
-  stateIn,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtArrival, AtEvent, AtStep, EventId, Occasion, RunSoFar, Telling } from '../../toolkit.ts';
+import {
+  count,
+  inReach,
+  joined,
+  lengthText,
+  listOf,
+  narration,
+  stateIn,
+  tellObstacles,
+  whySilent,
+} from '../../toolkit.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { hasEnoughLogs, isNewerLog, keepsEpoch, monitor } from '../algorithm/failover.ts';
 import { entryAt } from '../algorithm/log.ts';

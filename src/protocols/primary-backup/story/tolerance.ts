@@ -1,7 +1,6 @@
 /** The monitor replaces a silent primary. */
 import { say, type Words } from '#say';
-import { listOf, timeText } from '../../../core/base/words.ts';
-import { type Incident, optionsGiven, reasonTable, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, listOf, optionsGiven, reasonTable, statesIn, type Tolerance, timeText } from '../../toolkit.ts';
 import { monitor } from '../algorithm/failover.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { copiesNeeded, isMonitor } from '../algorithm/options.ts';

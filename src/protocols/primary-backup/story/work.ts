@@ -1,23 +1,10 @@
 /** What a write or a failover waits for. */
 
 import { say, type Words } from '#say';
-import { count, joined } from '../../../core/base/words.ts';
-import {
-  harmMeasure,
-  inReach,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { count, harmMeasure, inReach, joined, operationWork, stateIn, statesIn, tellObstacles } from '../../toolkit.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { logsNeeded, monitor } from '../algorithm/failover.ts';
 import { entryAt } from '../algorithm/log.ts';

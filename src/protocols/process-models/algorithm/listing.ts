@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { isNew, writesFirst } from './process.ts';
 
 export const listing = [

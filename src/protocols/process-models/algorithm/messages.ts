@@ -1,5 +1,5 @@
 /** S2 asks S1 to add one; S1 says when it is done and what the count is then. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 type Addition = { readonly number: number };

@@ -1,4 +1,4 @@
-import { defineOptions, MS } from '../../../core/sim/define.ts';
+import { defineOptions, MS } from '../../toolkit.ts';
 
 export const options = defineOptions({
   interval: {

@@ -1,17 +1,6 @@
 /** A counter that one process keeps for another: what is acknowledged must be there after a crash. */
-import {
-  type Effect,
-  kind,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  type RuleChanges,
-  reducer,
-  rulesOver,
-  startTimer,
-  wholeNumber,
-} from '../../../core/sim/define.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction, RuleChanges } from '../../toolkit.ts';
+import { kind, reducer, rulesOver, startTimer, wholeNumber } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
 import type { options } from './options.ts';

@@ -1,8 +1,7 @@
 /** What was acknowledged is still there when the server comes back. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Situation, type Step } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, PersistentMap, type Situation, type Step } from '../../toolkit.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

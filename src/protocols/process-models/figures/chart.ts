@@ -1,16 +1,7 @@
 /** The count in memory and on disk over time. A crash cuts a hole into the first, and leaves the second. */
 
-import { timeText } from '../../../core/base/words.ts';
-import type { RunSoFar, World } from '../../../core/sim/define.ts';
-import {
-  outagesOf,
-  type Pair,
-  pageAt,
-  type Scene,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { outagesOf, pageAt, tiles, timeAxis, timeText } from '../../toolkit.ts';
 import { lastStep, stepAt, stepsIn } from '../algorithm/messages.ts';
 import { lostAt } from '../story/counts.ts';
 import * as strings from '../strings.ts';

@@ -1,8 +1,7 @@
 /** The server with its count in memory and on disk, and the client with what it was told. */
 
-import { timeText } from '../../../core/base/words.ts';
-import type { EventId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, EventId, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, timeText } from '../../toolkit.ts';
 import { lastStep, payloadAt } from '../algorithm/messages.ts';
 import { type Counter, writesFirst } from '../algorithm/process.ts';
 import { counters, lostAdditions, truthBehind } from '../story/counts.ts';

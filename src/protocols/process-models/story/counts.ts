@@ -1,5 +1,5 @@
 /** What the server has counted, against what the client was told. */
-import { type FoundStep, type RunSoFar, stateOf, type Trace, type World } from '../../../core/sim/define.ts';
+import { type FoundStep, type RunSoFar, stateOf, type Trace, type World } from '../../toolkit.ts';
 import { type Counted, type Loaded, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { counterProcess } from '../algorithm/process.ts';
 

@@ -1,6 +1,6 @@
 import { say } from '#say';
-import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isNew } from '../algorithm/process.ts';
 import { toldALie } from '../claims/claims.ts';

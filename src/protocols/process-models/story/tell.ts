@@ -1,14 +1,7 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
 import { say } from '#say';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  type Fault,
-  narration,
-  type Occasion,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtEvent, AtStep, Fault, Occasion, Telling } from '../../toolkit.ts';
+import { narration } from '../../toolkit.ts';
 import { type Counted, type Loaded, lastSent, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isNew, writesFirst } from '../algorithm/process.ts';
 import * as strings from '../strings.ts';

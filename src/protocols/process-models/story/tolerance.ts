@@ -1,6 +1,7 @@
 /** Why the count stays right: request numbers and the disk. */
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+
 import { hasWipe } from '../../common/has-wipe.ts';
+import { reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

@@ -1,18 +1,7 @@
 /** What the counter is for: the client keeps getting true answers, and no acknowledged addition is lost. */
 
-import { timeText } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  harmMeasure,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  recurringJobs,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, recurringJobs, timeText, withStatus } from '../../toolkit.ts';
 import { lastSent, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { counters, keptIn, liesIn, lostAdditions, uncountedIn } from './counts.ts';

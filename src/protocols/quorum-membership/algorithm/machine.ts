@@ -1,5 +1,5 @@
 /** A process of the group: it is a member only while a majority hears it. */
-import { chart } from '../../../core/sim/define.ts';
+import { chart } from '../../toolkit.ts';
 import type { MemberEvent, Of } from './messages.ts';
 import * as rules from './state.ts';
 

@@ -1,6 +1,5 @@
 /** What members of a group tell each other: that they are there, that they were heard, whom they have voted dead. */
-import { listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import { type EventsOf, listOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 
 /** A process in one of its epochs: one that was declared dead joins again in the next. */
 export type Member = { readonly process: ProcessId; readonly epoch: number };

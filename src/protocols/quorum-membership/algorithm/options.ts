@@ -1,5 +1,5 @@
 /** The knobs of the group; durations in µs. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE =
   'Kleppmann: Designing Data-Intensive Applications, chapter 8, “The truth is defined by the majority”';

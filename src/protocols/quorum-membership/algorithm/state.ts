@@ -1,13 +1,6 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
-import { own } from '../../../core/base/own.ts';
-import {
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
+import { own, rulesOver, startTimer } from '../../toolkit.ts';
 import { includes, type Member, type Of, send, step } from './messages.ts';
 import { type MemberInput, SOURCE } from './options.ts';
 

@@ -1,23 +1,17 @@
 /** What the word of a majority is worth. */
 
-import { own } from '../../../core/base/own.ts';
-import { timeText } from '../../../core/base/words.ts';
-import { lagsTooFar } from '../../../core/check/clock-premise.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
+  lagsTooFar,
+  own,
   situationAt,
-  type TrueTime,
+  timeText,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 

@@ -1,15 +1,6 @@
 /** The claim that the votes are there for: a crash is noticed. */
 
-import { own } from '../../../core/base/own.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, own, type ProcessId, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { member } from '../algorithm/machine.ts';
 import { includes, messageOf } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

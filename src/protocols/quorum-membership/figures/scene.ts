@@ -1,16 +1,8 @@
 /** Whom each process hears and is answered by, whom it votes dead, and what the votes against it decide. */
 
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import type { Card, Cell, EventId, ProcessId, ProcessState, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, firstInMiddle, stateOf } from '../../toolkit.ts';
 import { member } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
 import { supporters } from '../algorithm/state.ts';

@@ -1,5 +1,5 @@
 /** What each process thinks of itself, and what the others have voted about it. */
-import { type ProcessId, stateOf, type World } from '../../../core/sim/define.ts';
+import { type ProcessId, stateOf, type World } from '../../toolkit.ts';
 import { member } from '../algorithm/machine.ts';
 import { includes } from '../algorithm/messages.ts';
 import type { MemberState } from '../algorithm/state.ts';

@@ -1,7 +1,7 @@
 /** Who was declared dead, whether they obeyed, and who works at the end. */
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, FoundStep, OutcomeTelling, Risk, Trace, World } from '../../../core/sim/define.ts';
+import type { EndedRun, FoundStep, OutcomeTelling, Risk, Trace, World } from '../../toolkit.ts';
+import { count, listOf } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { actsWhileDead, actsWithConsent } from '../claims/claims.ts';
 import { statusesOf } from './opinions.ts';

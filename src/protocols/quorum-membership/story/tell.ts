@@ -1,21 +1,9 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
 
 import { say } from '#say';
-import { count, inMs } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type FocusSpec,
-  fewest,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import type { AtStep, FocusSpec, MessageQuery, Occasion, ProcessId, Telling, World } from '../../toolkit.ts';
+import { count, fewest, inMs, narration, stateIn, statesIn } from '../../toolkit.ts';
 import { member } from '../algorithm/machine.ts';
 import {
   type Accused,

@@ -1,5 +1,5 @@
-import { durationsOnly, majorityNeed, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
-import { cutsOneLink } from '../../../core/sim/network/links.ts';
+import type { ProcessId, Tolerance } from '../../toolkit.ts';
+import { cutsOneLink, durationsOnly, majorityNeed, reasonTable } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {

@@ -1,21 +1,17 @@
 /** The group should keep working. It is made to go on without a minority. */
 
 import { say } from '#say';
-import { listOf, timeText } from '../../../core/base/words.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
 import {
   countMeasure,
   harmMeasure,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
+  listOf,
   recurringJobs,
   stateIn,
   statesIn,
-  type Wait,
-  type Work,
-  type World,
+  timeText,
   withStatus,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { member } from '../algorithm/machine.ts';
 import { includes, stepsIn } from '../algorithm/messages.ts';
 import { supporters, supportNeeded } from '../algorithm/state.ts';

@@ -3,20 +3,8 @@
  * `Read`, and with write-back a round of `Write`. A write is a round of `Read` for the version, then one of `Write`.
  */
 
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import { rulesOver } from '../../../core/rules/rule.ts';
-import {
-  step as anyStep,
-  chart,
-  type Effect,
-  invoke,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-} from '../../../core/sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../toolkit.ts';
+import { step as anyStep, chart, invoke, PersistentMap, present, Queue, respond, rulesOver } from '../../toolkit.ts';
 import { type Entry, hasSameTag, isNewer, newestOf, tagOf } from './entry.ts';
 import { type Answer, type Of, type QuorumEvent, type Request, send, step } from './messages.ts';
 import { isStandIn, type QuorumInput, replicasOf, type Settings } from './options.ts';

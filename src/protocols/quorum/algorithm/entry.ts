@@ -1,8 +1,6 @@
 /** A value with its version, and the order of versions. */
 
-import { compareNames } from '../../../core/base/rank.ts';
-import type { Ballot } from '../../../core/language/expression.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { type Ballot, compareNames, type ProcessId } from '../../toolkit.ts';
 
 /** Two writers can choose the same version: the writer's id breaks the tie (Lynch, Shvartsman 1997). */
 export type Entry = {

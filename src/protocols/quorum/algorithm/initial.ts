@@ -1,16 +1,15 @@
 /** Replicas that start with values: `initial S1 x=a version=2`. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
-import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
-import type { StateAccessors } from '../../../core/sim/define/kind.ts';
-import {
-  type Json,
-  type LiveWorld,
-  optionsGiven,
-  type ProcessId,
-  type Scenario,
-  wholeNumber,
-} from '../../../core/sim/define.ts';
+import type {
+  EarlierWrite,
+  Json,
+  LiveWorld,
+  Problem,
+  ProcessId,
+  Result,
+  Scenario,
+  StateAccessors,
+} from '../../toolkit.ts';
+import { fail, ok, optionsGiven, PersistentMap, wholeNumber } from '../../toolkit.ts';
 import type { Client } from './client.ts';
 import { type Entry, isNewer } from './entry.ts';
 import { EMPTY_TREE, withEntry } from './merkle.ts';

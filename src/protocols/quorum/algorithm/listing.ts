@@ -1,5 +1,5 @@
 /** Quorum replication, as the page lists it, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { keepsVersions, nextVersion, prefersAnswer, replyCounts, writesBack } from './client.ts';
 import { LAST_ARRIVAL } from './options.ts';
 import { acknowledges, keepsValues, replaces } from './replica.ts';

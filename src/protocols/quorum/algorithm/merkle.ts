@@ -2,7 +2,7 @@
  * A Merkle tree over a replica's keys (DeCandia et al. 2007, §4.7), small enough to draw. Nodes are numbered as in a
  * heap: 1 is the root, and the children of n are 2n and 2n + 1. Only the leaves are stored.
  */
-import { hash } from '../../../core/sim/define.ts';
+import { hash } from '../../toolkit.ts';
 import type { Entry } from './entry.ts';
 
 export type TreeHash = { readonly node: number; readonly hash: number };

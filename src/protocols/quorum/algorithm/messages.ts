@@ -1,6 +1,5 @@
 /** What clients, replicas and stand-ins say to each other, and the steps that they record. */
-import { listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import { type Entry, entryText } from './entry.ts';
 import { ROOT, type TreeHash } from './merkle.ts';
 

@@ -1,13 +1,6 @@
 /** What a scenario can choose: the sizes of the quorums, the repairs, and who is a stand-in. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-  type RuleChanges,
-} from '../../../core/sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, RuleChanges } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 
 const QUORUM_SIZE = { kind: 'integer', fallback: 2, min: 1, max: 16, dial: { from: 1, to: 5, step: 1 } } as const;
 

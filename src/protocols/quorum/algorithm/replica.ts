@@ -1,8 +1,7 @@
 /** A replica keeps the newest entry of each key. It never coordinates: clients count the quorums. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { rulesOver } from '../../../core/rules/rule.ts';
-import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { PersistentMap, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Entry, isNewer, tagOf } from './entry.ts';
 import { childrenOf, EMPTY_TREE, hashAt, isLeaf, leafOf, ROOT, type Tree, withEntry } from './merkle.ts';
 import { type Of, type QuorumEvent, type Route, send, step } from './messages.ts';

@@ -1,6 +1,5 @@
 /** How many answers each round needs. */
-import { fewest, type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId, type RuleChanges, rulesOver } from '../../toolkit.ts';
 
 export interface Sizes {
   readonly rules: RuleChanges;

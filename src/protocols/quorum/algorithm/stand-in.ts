@@ -1,5 +1,5 @@
 /** A stand-in keeps writes for replicas that a client could not reach, and hands them over (DeCandia et al. 2007, §4.6). */
-import { cancelTimer, type Effect, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, type Effect, type Reaction, reducer, startTimer } from '../../toolkit.ts';
 import { isNewer, newestOf } from './entry.ts';
 import { type Hint, type Of, type QuorumEvent, send, step } from './messages.ts';
 import type { QuorumInput, Settings } from './options.ts';

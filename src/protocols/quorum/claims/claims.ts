@@ -1,22 +1,17 @@
 /** What quorums promise, and the anomalies that a weaker setting allows. */
 
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, TrueTime } from '../../toolkit.ts';
 import {
   allConnected,
   broken,
-  type Claim,
-  type EventId,
   highestOf,
-  type LiveWorld,
+  linearizabilityMonitor,
   notPromised,
-  type ProcessId,
-  type Situation,
   stateOf,
-  type TrueTime,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { entryText } from '../algorithm/entry.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
 import { replicasOf } from '../algorithm/options.ts';

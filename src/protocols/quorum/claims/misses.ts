@@ -1,7 +1,6 @@
 /** Finds operations that miss one that had finished before they began. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, LiveWorld, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
+import { type EventId, type LiveWorld, PersistentMap, type ProcessId, type TraceEvent } from '../../toolkit.ts';
 import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { finishedAtStart } from '../algorithm/initial.ts';
 import { stepOf } from '../algorithm/messages.ts';

@@ -1,7 +1,6 @@
 /** What a setting promises: a claim is judged only where read and write quorums must overlap. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Claim, highestOf, type LiveWorld, notPromised, type ProcessId } from '../../../core/sim/define.ts';
+import { type Claim, highestOf, type LiveWorld, notPromised, PersistentMap, type ProcessId } from '../../toolkit.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
 

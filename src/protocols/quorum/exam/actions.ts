@@ -1,9 +1,6 @@
 /** The steps of a register: whom a query reaches, and whom a write reaches. Answers come back at once. */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction } from '../../../core/questions/exam.ts';
-import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, type HeldRun, listOf, type ProcessId, type Waiting } from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import type { Request } from '../algorithm/messages.ts';
 import { KEY, sizeOf } from './register.ts';

@@ -1,10 +1,7 @@
 /** Changes of ABD that somebody might propose. */
 
-import { count } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, type ExamChange, exam } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { count, type ExamAction, type ExamChange, exam, type HeldRun, type ProcessId } from '../../toolkit.ts';
 import { beginAction, isIdle, queryArrivals, writeArrivals } from './actions.ts';
 import {
   historyTable,

@@ -1,11 +1,7 @@
 /** Can this history occur? Not if it needs each of two values to have the higher tag. */
 
-import { present } from '../../../core/base/assert.ts';
-import { numberOf } from '../../../core/base/rank.ts';
-import { joined } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, HeldRun, ProcessId, ViolatedClaim } from '../../toolkit.ts';
+import { exam, joined, numberOf, present } from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import { isNewer } from '../algorithm/entry.ts';
 import { beginAction, begunCount, isIdle, queryArrivals, writeArrivals } from './actions.ts';

@@ -1,11 +1,7 @@
 /** What can the next reads return, after the writers have crashed halfway? */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam, type Possibility } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { RandomSource } from '../../../core/sim/random-source.ts';
-import { hash } from '../../../core/sim/randomness.ts';
+import type { ExamAction, HeldRun, Possibility, ProcessId } from '../../toolkit.ts';
+import { exam, hash, listOf, RandomSource } from '../../toolkit.ts';
 import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { beginAction, isIdle, writeArrivals } from './actions.ts';
 import { heldValues, losingWrite, partialWrites, READER, WRITERS, wholeRead } from './partial-writes.ts';

@@ -1,9 +1,7 @@
 /** Three clients write once each, and slowly. Another client reads in between, each time in one step. */
 
-import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction, ExamModel, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, ExamModel, HeldRun, ProcessId, TakenStep } from '../../toolkit.ts';
+import { joined, listOf } from '../../toolkit.ts';
 import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { beginAction, begunCount, writeArrivals } from './actions.ts';
 import {

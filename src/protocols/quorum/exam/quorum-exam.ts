@@ -1,7 +1,6 @@
 /** The exam questions of quorums. */
 
-import { joined } from '../../../core/base/words.ts';
-import { choicesOf, type ExamKind, exam, type StateTable } from '../../../core/questions/exam.ts';
+import { choicesOf, type ExamKind, exam, joined, type StateTable } from '../../toolkit.ts';
 import { prefersAnswer, writesBack } from '../algorithm/client.ts';
 import { replaces } from '../algorithm/replica.ts';
 import { changes } from './changes.ts';

@@ -1,11 +1,7 @@
 /** What all exam models of quorums share: one register, its state, and the sentences of a solution. */
 
-import { present } from '../../../core/base/assert.ts';
-import { joined } from '../../../core/base/words.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
-import type { StateTable } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { HeldRun, ProcessId, Scenario, StateTable, TraceEvent } from '../../toolkit.ts';
+import { joined, present } from '../../toolkit.ts';
 import type { Entry } from '../algorithm/entry.ts';
 import { isNewer } from '../algorithm/entry.ts';
 import { messageOf, stepOf, stepsIn } from '../algorithm/messages.ts';

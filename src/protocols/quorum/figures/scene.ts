@@ -1,23 +1,18 @@
 /** The replicas between their clients, with a frame around each quorum: where the frames overlap, a read meets a write. */
 
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  type Group,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type {
+  Card,
+  Cell,
+  EventId,
+  Group,
+  ProcessId,
+  ProcessState,
+  Row,
+  RunSoFar,
+  Scene,
+  World,
+} from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf, statesIn } from '../../toolkit.ts';
 import { type Client, client, type Round } from '../algorithm/client.ts';
 import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { copiesAtStart } from '../algorithm/initial.ts';

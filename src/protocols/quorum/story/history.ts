@@ -1,12 +1,5 @@
 /** Finds what an operation should have seen, and values that a replica has stored and no longer has. */
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessId,
-  stateIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type EventId, eventsOfKind, type ProcessId, stateIn, type Trace, type World } from '../../toolkit.ts';
 import { type Entry, hasSameTag, isNewer, newestOf } from '../algorithm/entry.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';

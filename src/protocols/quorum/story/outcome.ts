@@ -1,9 +1,9 @@
 /** How a run ended for its readers and writers. */
 
 import { say } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
+import type { EndedRun, OutcomeTelling, RunSoFar, World } from '../../toolkit.ts';
+import { joined, listOf, statesIn } from '../../toolkit.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';

@@ -1,7 +1,7 @@
 /** The settings and faults that let a read or a write go wrong. */
 import { say, type Words } from '#say';
-import { type EndedRun, type Risk, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type EndedRun, type Risk, statesIn, type Trace, type World } from '../../toolkit.ts';
 import { type Client, client } from '../algorithm/client.ts';
 import { entryText, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,6 +1,6 @@
 /** Sentences for a read that meets a write which has not finished. */
 import { say, type Words } from '#say';
-import type { ProcessId, Trace } from '../../../core/sim/define.ts';
+import type { ProcessId, Trace } from '../../toolkit.ts';
 import { type Entry, entryText, hasSameTag, isNewer, newestOf } from '../algorithm/entry.ts';
 import { type Detail, lastStep } from '../algorithm/messages.ts';
 import { newestBefore, overlappingWrite } from './history.ts';

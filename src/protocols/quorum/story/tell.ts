@@ -1,19 +1,7 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  eventsOfKind,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
+import type { AtArrival, AtEvent, AtStep, MessageQuery, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { eventsOfKind, joined, listOf, narration, stateIn, whyUnanswered } from '../../toolkit.ts';
 import { client, nextVersion, prefersAnswer, replyCounts, writesBack } from '../algorithm/client.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';

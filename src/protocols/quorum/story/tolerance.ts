@@ -1,5 +1,5 @@
 /** A client needs its quorums. Stand-ins make the count uncertain. */
-import { reasonTable, statesIn, type Tolerance, type Trace, type World } from '../../../core/sim/define.ts';
+import { reasonTable, statesIn, type Tolerance, type Trace, type World } from '../../toolkit.ts';
 import { type Client, client, writesBack } from '../algorithm/client.ts';
 import { tagOf } from '../algorithm/entry.ts';
 import type { messages, steps } from '../algorithm/messages.ts';

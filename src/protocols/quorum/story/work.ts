@@ -1,23 +1,18 @@
 /** The work of the store, and the answers that a client still needs. */
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
+import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import type { Measure, ProcessId, RunSoFar, Tally, Wait, Work, World } from '../../toolkit.ts';
 import {
+  count,
   countMeasure,
   harmMeasure,
   inReach,
-  type Measure,
+  listOf,
   operationWork,
-  type ProcessId,
-  type RunSoFar,
   stateIn,
   statesIn,
-  type Tally,
   tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+} from '../../toolkit.ts';
 import { client, replyCounts } from '../algorithm/client.ts';
 import { replicasOf } from '../algorithm/options.ts';
 import { isBehind, replica } from '../algorithm/replica.ts';

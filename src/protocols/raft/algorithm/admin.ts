@@ -1,7 +1,5 @@
 /** What a client may ask about the cluster itself, and which extensions of the chart a scenario uses. */
-import { stateIn, statesIn } from '../../../core/sim/define/kind.ts';
-import type { ProcessId, Scenario, World } from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import { type OwnOperation, type ProcessId, type Scenario, stateIn, statesIn, type World } from '../../toolkit.ts';
 import { raftProcess } from './machine.ts';
 import { configurationOf, isVoter } from './quorum.ts';
 import * as strings from './strings.ts';

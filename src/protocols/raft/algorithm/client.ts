@@ -1,10 +1,7 @@
 /** A client of the replicated state machine: it asks the leader, and reads may go to other servers (Raft §8). */
 
-import { present } from '../../../core/base/assert.ts';
-import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
-import { type ClientState, nextServer, retryingClient } from '../../../core/sim/define/retrying-client.ts';
-import type { OperationInput, ProcessId } from '../../../core/sim/define.ts';
-import { drawWithin } from '../../../core/sim/randomness.ts';
+import type { ClientState, OperationInput, ProcessId, RuleChanges } from '../../toolkit.ts';
+import { drawWithin, nextServer, present, retryingClient, rulesOver } from '../../toolkit.ts';
 import { type Command, type messages, send, step } from './messages.ts';
 
 interface Memory {

@@ -1,7 +1,6 @@
 /** Leader election (Raft §5.2) and its restriction (§5.4.1). */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { drawWithin } from '../../../core/sim/randomness.ts';
+import { drawWithin, type ProcessId } from '../../toolkit.ts';
 import { lastIndex, termAt, truncate } from './log.ts';
 import { type Of, type RequestVote, send, step } from './messages.ts';
 import { configurationOf, isQuorum, otherVoters } from './quorum.ts';

@@ -5,10 +5,17 @@
  * the page loads first.
  */
 
-import { NO_CHANGES } from '../../../core/sim/changes/rule-lines.ts';
-import { defaultsOf } from '../../../core/sim/define/options.ts';
-import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../../core/sim/define.ts';
-import { type Effect, type ProcessEvent, start, transition } from '../../../core/sim/statechart/actor.ts';
+import type {
+  Effect,
+  EventsOf,
+  ProcessEvent,
+  ProcessId,
+  ProcessInput,
+  Reaction,
+  Snapshot,
+  WithReading,
+} from '../../toolkit.ts';
+import { defaultsOf, NO_CHANGES, start, transition } from '../../toolkit.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';
 import { basicMessages, basicSteps, type Command, type RaftEvent } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The listing and the flaws beyond figure 2: reads, PreVote, CheckQuorum and membership. */
 
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { sendsSeen } from './client.ts';
 import { ignoresCandidate, stepsDownAlone } from './extensions/check-quorum.ts';
 import {

@@ -1,10 +1,7 @@
 /** Stable storage given by a scenario: `term`, `votedFor`, `log` as the terms of its entries (figure 7). */
 
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
-import { NO_CHANGES } from '../../../core/sim/changes/rule-lines.ts';
-import type { Json } from '../../../core/sim/define.ts';
+import type { EarlierWrite, Json, ProcessId, Result, Scenario } from '../../toolkit.ts';
+import { fail, NO_CHANGES, ok } from '../../toolkit.ts';
 import { isUpToDate } from './election.ts';
 import { append, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';
 import { isQuorum, isVoter } from './quorum.ts';

@@ -1,8 +1,5 @@
 /** The state machine that every replica runs, and its snapshots (Raft §7). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { startTimer, weigh } from '../../../core/sim/define/effects.ts';
-import { MS } from '../../../core/sim/define/options.ts';
-import type { Effect, ProcessId } from '../../../core/sim/define.ts';
+import { type Effect, MS, PersistentMap, type ProcessId, startTimer, weigh } from '../../toolkit.ts';
 import { configuredAt, type Log, termAt } from './log.ts';
 import {
   type Command,

@@ -1,6 +1,6 @@
 /** Figure 2 as the page lists it, the usual mistakes in each rule, and its flaws. */
 
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import {
   hasEnoughVotes,
   hasRandomTimeout,

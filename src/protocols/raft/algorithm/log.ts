@@ -1,6 +1,6 @@
 /** The replicated log: indices from 1, versions share structure. A snapshot may stand in for its first entries. */
 
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import { PersistentVector } from '../../toolkit.ts';
 import type { Configuration, Entry, Snapshot } from './messages.ts';
 
 export interface Log {

@@ -2,7 +2,7 @@
  * A Raft process as a statechart: roles are states, the rules of figure 2 are its guards and actions. What Raft needs
  * beyond that figure is in `extensions`.
  */
-import { chart } from '../../../core/sim/define/chart.ts';
+import { chart } from '../../toolkit.ts';
 import {
   becomeLeader,
   countVote,

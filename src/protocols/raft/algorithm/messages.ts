@@ -1,10 +1,7 @@
 /** What Raft's processes say to each other (Raft, figure 2), and to clients (§8). */
 
-import { operationText } from '../../../core/model/trace/operation-text.ts';
-import { type EventsOf, message } from '../../../core/sim/define/messages.ts';
-import { tellGiveUp } from '../../../core/sim/define/tell.ts';
-import { vocabularyOf } from '../../../core/sim/define/vocabulary.ts';
-import type { OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
+import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../toolkit.ts';
+import { message, operationText, tellGiveUp, vocabularyOf } from '../../toolkit.ts';
 import * as strings from './strings.ts';
 
 /** What a client asks of the state machine; a type, not an interface, so that it is JSON to the compiler. */

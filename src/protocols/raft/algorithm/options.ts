@@ -1,5 +1,5 @@
 /** The knobs of Raft; durations in µs. */
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define/options.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 
 export const READ_POLICIES = ['log', 'read-index', 'lease', 'leader-local', 'pinned-follower', 'any-follower'] as const;
 export type ReadPolicy = (typeof READ_POLICIES)[number];

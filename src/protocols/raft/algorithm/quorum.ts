@@ -1,7 +1,6 @@
 /** Who votes, and what makes a majority, while the configuration changes (Ongaro's dissertation, §4.1 and §4.3). */
 
-import { fewest } from '../../../core/rules/rule.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId } from '../../toolkit.ts';
 import { configuredAt } from './log.ts';
 import type { Configuration } from './messages.ts';
 import type { RaftContext } from './state.ts';

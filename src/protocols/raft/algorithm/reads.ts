@@ -2,7 +2,7 @@
  * Reads that do not go through the log: by read index, by leader lease, or from whatever a server has applied
  * (Ongaro's dissertation, §6.4). Each says how far the state was that it shows.
  */
-import type { ClockReading } from '../../../core/sim/define.ts';
+import type { ClockReading } from '../../toolkit.ts';
 import { termAt } from './log.ts';
 import { type AppendEntries, type AppendEntriesReply, type Command, type Of, send, step } from './messages.ts';
 import { reachedByQuorum } from './quorum.ts';

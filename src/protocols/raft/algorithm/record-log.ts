@@ -1,5 +1,5 @@
 /** An embedded Raft group as a log of records, which the protocol around it applies to a state machine of its own. */
-import type { Reaction, WithReading } from '../../../core/sim/define.ts';
+import type { Reaction, WithReading } from '../../toolkit.ts';
 import { type Member, type RaftTimer, raftOf, react, startMember, submit } from './embedded.ts';
 import { entryAt, lastIndex } from './log.ts';
 import type { RaftEvent } from './messages.ts';

@@ -1,8 +1,6 @@
 /** Log replication (Raft §5.3), commitment (§5.4.2) and application to the state machine. */
 
-import { present } from '../../../core/base/assert.ts';
-import { weigh } from '../../../core/sim/define/effects.ts';
-import type { Effect } from '../../../core/sim/define.ts';
+import { type Effect, present, weigh } from '../../toolkit.ts';
 import { answered, applyCommand, sendSnapshot, takeSnapshot } from './key-value.ts';
 import { append, compactedIndex, entriesBetween, entryAt, lastIndex, lastMatch, termAt, truncate } from './log.ts';
 import { type AppendEntries, type Command, describeEntry, type Entry, type Of, send, step } from './messages.ts';

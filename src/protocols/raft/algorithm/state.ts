@@ -1,8 +1,7 @@
 /** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
 
-import type { Writable } from '../../../core/base/writable.ts';
-import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
-import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
+import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction, RuleChanges, Writable } from '../../toolkit.ts';
+import { rulesOver } from '../../toolkit.ts';
 import { type KeyValue, stateFrom } from './key-value.ts';
 import { compactedIndex, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';
 import type { Command, Configuration } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The words of Raft's messages and steps. Protocols that are built on Raft load these, and not its story. */
-import { listOf } from '../../../core/base/words.ts';
+import { listOf } from '../../toolkit.ts';
 
 export const askVote = 'vote?';
 export const yes = 'yes';

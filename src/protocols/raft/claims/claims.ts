@@ -1,5 +1,5 @@
 /** The claims about elections and logs, in the order in which one learns them. */
-import type { Monitor } from '../../../core/sim/define.ts';
+import type { Monitor } from '../../toolkit.ts';
 import { acknowledgedSurvives, committedOnMajority, leaderCompleteness, stateMachineSafety } from './commit.ts';
 import { electionSafety, leaderElected, oneVoteATerm } from './election.ts';
 import { leaderAppendOnly, logMatching } from './log.ts';

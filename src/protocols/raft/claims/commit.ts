@@ -1,10 +1,8 @@
 /** Claims about what is committed, applied and acknowledged (Raft §5.4, figure 3). */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { broken } from '../../../core/sim/define/finding.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../../core/sim/define.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, PersistentVector } from '../../toolkit.ts';
 import { compactedIndex, hasEntry, termAt } from '../algorithm/log.ts';
 import { describeCommand, detailOf, type steps } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, isQuorum, isVoter } from '../algorithm/quorum.ts';

@@ -1,12 +1,8 @@
 /** Claims about elections: one leader a term, one vote a term, and a leader at all. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { timeText } from '../../../core/base/words.ts';
-import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
-import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
 import type {
+  Attempt,
   Claim,
   EventId,
   Finding,
@@ -17,7 +13,8 @@ import type {
   Step,
   TraceEvent,
   TrueTime,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
+import { broken, PersistentMap, timeText, undecided, unlessUnlucky, upheld, whileTimely } from '../../toolkit.ts';
 import { hasRandomTimeout } from '../algorithm/election.ts';
 import { detailOf, type steps } from '../algorithm/messages.ts';
 import { configurationOf, isQuorum, mayStand } from '../algorithm/quorum.ts';

@@ -1,5 +1,5 @@
 /** What the monitors share: how a step and a process are read. */
-import type { EventId, LiveWorld, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
+import type { EventId, LiveWorld, ProcessId, TraceEvent } from '../../toolkit.ts';
 import { detailOf } from '../algorithm/messages.ts';
 import type { RaftContext } from '../algorithm/state.ts';
 

@@ -1,11 +1,8 @@
 /** Claims about logs alone (Raft §5.3, figure 3). */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { broken } from '../../../core/sim/define/finding.ts';
-import type { EventId, Monitor, ProcessId, Step } from '../../../core/sim/define.ts';
-import { hash } from '../../../core/sim/randomness.ts';
+import type { EventId, Monitor, ProcessId, Step } from '../../toolkit.ts';
+import { broken, hash, PersistentMap, PersistentVector } from '../../toolkit.ts';
 import { mismatchIn } from '../algorithm/initial.ts';
 import { entryAt, type Log, lastIndex, termAt } from '../algorithm/log.ts';
 import { describeEntry, type steps } from '../algorithm/messages.ts';

@@ -1,14 +1,22 @@
 /** What is promised of reads: it depends on how they are served. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { lagsTooFar, rateOf, whileClocksAgree } from '../../../core/check/clock-premise.ts';
-import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
-import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
-import { highestOf, lowestOf, rangeOf } from '../../../core/sim/define/options.ts';
-import { allConnected } from '../../../core/sim/define/reach.ts';
-import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../toolkit.ts';
+import {
+  allConnected,
+  broken,
+  highestOf,
+  lagsTooFar,
+  linearizabilityMonitor,
+  lowestOf,
+  PersistentMap,
+  rangeOf,
+  rateOf,
+  undecided,
+  upheld,
+  whileClocksAgree,
+  whileTimely,
+} from '../../toolkit.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
 import { lastIndex, termAt } from '../algorithm/log.ts';
 import type { steps } from '../algorithm/messages.ts';

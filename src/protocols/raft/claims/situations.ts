@@ -1,6 +1,5 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type EventId, type Situation, type Step, situationAt, type TraceEvent } from '../../../core/sim/define.ts';
+import { type EventId, PersistentMap, type Situation, type Step, situationAt, type TraceEvent } from '../../toolkit.ts';
 import { termAt } from '../algorithm/log.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { contextOf, electionIn, leads } from './finding.ts';

@@ -1,6 +1,5 @@
 /** A read that misses a finished write. Some settings allow it, so it is a situation and no claim. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, Situation } from '../../../core/sim/define.ts';
+import { type EventId, PersistentMap, type Situation } from '../../toolkit.ts';
 
 interface Memory {
   /** By key: the latest start of a finished write. */

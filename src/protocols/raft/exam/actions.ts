@@ -1,10 +1,7 @@
 /** Raft's steps as an exam tells them: whom an election or a leader's log reaches. */
 
-import { joined } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { type ExamAction, type HeldRun, joined, type ProcessId, type TakenStep, type Waiting } from '../../toolkit.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import type { AppendEntriesReply } from '../algorithm/messages.ts';
 import type { ServerLog } from './logs.ts';

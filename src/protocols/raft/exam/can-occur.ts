@@ -1,8 +1,6 @@
 /** Can these logs occur? */
 
-import { joined } from '../../../core/base/words.ts';
-import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { RandomSource } from '../../../core/sim/random-source.ts';
+import { exam, joined, type RandomSource, type ViolatedClaim } from '../../toolkit.ts';
 import {
   compareLogs,
   hasConflict,

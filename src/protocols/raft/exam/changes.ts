@@ -1,7 +1,7 @@
 /** Changes of Raft that somebody might propose. */
 
-import { type ExamChange, exam } from '../../../core/questions/exam.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { type ExamChange, exam } from '../../toolkit.ts';
 import { election, highestTerm, lateArrivals, replication, write } from './actions.ts';
 import { model, type Servers, serversIn, showWithCommitIndex } from './model.ts';
 import { emptyStart } from './starts.ts';

@@ -3,9 +3,8 @@
  * is given as the log that ends with it.
  */
 
-import { joined } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { withDistinctReasons } from '../../common/exam-possibilities.ts';
+import { exam, joined, type Possibility } from '../../toolkit.ts';
 import {
   compareLogs,
   electable,

@@ -1,8 +1,6 @@
 /** Terms, logs and commit indices after elections, writes and partial replication. */
 
-import { joined } from '../../../core/base/words.ts';
-import { type ExamAction, exam, type TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, exam, type HeldRun, joined, type TakenStep } from '../../toolkit.ts';
 import { isCurrentLeader } from '../algorithm/election.ts';
 import { deletesRest, hasEnoughCopies, hasPrevious, isOfOwnTerm } from '../algorithm/replication.ts';
 import { log as logTitle, term as termTitle } from '../strings.ts';

@@ -1,6 +1,6 @@
 /** Logs as the figures of the paper draw them: the term of each entry. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { ProcessId } from '../../toolkit.ts';
 
 export type Terms = readonly number[];
 

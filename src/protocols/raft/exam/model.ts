@@ -1,7 +1,6 @@
 /** Raft as an exam tells it: the terms and logs that a row of leaders leaves behind. */
 
-import type { ExamAction, ExamModel, StateTable, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { ExamAction, ExamModel, HeldRun, StateTable, TakenStep } from '../../toolkit.ts';
 import { termsOf } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { log as logTitle, term as termTitle } from '../strings.ts';

@@ -1,10 +1,7 @@
 /** Who can be elected after the leader has failed? The student works out the logs first. */
 
-import { isSame } from '../../../core/base/is-same.ts';
-import { joined } from '../../../core/base/words.ts';
-import { type ExamAction, exam, type Possibility } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { type ExamAction, exam, type HeldRun, isSame, joined, type Possibility } from '../../toolkit.ts';
 import { hasConflict, idsOf, logText, majorityOf, type ServerLog, votersFor } from './logs.ts';
 import { model, type Servers, serversIn } from './model.ts';
 import * as strings from './strings.ts';

@@ -1,7 +1,6 @@
 /** Why logs that can occur do not violate the election restriction. */
 
-import { joined } from '../../../core/base/words.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type HeldRun, joined } from '../../toolkit.ts';
 import { detailOf } from '../algorithm/messages.ts';
 import type { ServerRow } from './actions.ts';
 import { compareLogs, idsOf, lastTerm, logText, type Terms } from './logs.ts';

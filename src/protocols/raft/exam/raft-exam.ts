@@ -1,6 +1,6 @@
 /** The exam questions of Raft. */
 
-import type { ExamKind } from '../../../core/questions/exam.ts';
+import type { ExamKind } from '../../toolkit.ts';
 import { canOccur } from './can-occur.ts';
 import { changes } from './changes.ts';
 import { entryFates } from './entry-fates.ts';

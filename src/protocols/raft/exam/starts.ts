@@ -1,7 +1,6 @@
 /** The clusters that questions start from. */
 
-import { assert } from '../../../core/base/assert.ts';
-import type { RandomSource } from '../../../core/sim/random-source.ts';
+import { assert, type RandomSource } from '../../toolkit.ts';
 import { electable, type ServerLog, startsWith } from './logs.ts';
 
 /** Far more than the rarest start takes. */

@@ -1,8 +1,6 @@
 /** The sentences of a solution. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { Trace } from '../../../core/model/trace/trace.ts';
-import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
+import type { ProcessId, Trace, TraceEvent } from '../../toolkit.ts';
 import { detailOf, messageOf } from '../algorithm/messages.ts';
 import { knowsCommitted, removesEntries, votesFor } from '../algorithm/strings.ts';
 import * as strings from './strings.ts';

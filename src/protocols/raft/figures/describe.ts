@@ -1,7 +1,6 @@
 /** A server as the figures and the inspector show it. */
 
-import type { Facts } from '../../../core/sim/define/facts.ts';
-import type { Fact, ProcessDescription } from '../../../core/sim/protocol/presentation.ts';
+import type { Fact, Facts, ProcessDescription } from '../../toolkit.ts';
 import { hasEnoughVotes } from '../algorithm/election.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { describeConfiguration } from '../algorithm/messages.ts';

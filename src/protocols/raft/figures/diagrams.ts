@@ -1,13 +1,8 @@
 /** The open run under each way to read: how long reads take, how many are answered, whether time runs backwards. */
 
-import type { Box } from '../../../core/base/geometry.ts';
-import { inMs } from '../../../core/base/words.ts';
-import type { Micros, Operation } from '../../../core/sim/define.ts';
-import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { type Diagram, paragraph } from '../../../draw/diagram/diagram.ts';
-import { type Entry, table } from '../../../draw/diagram/table.ts';
-import { path, type Shape } from '../../../draw/shapes.ts';
 import { runWith } from '../../common/run-with.ts';
+import type { Box, Diagram, Entry, Micros, Operation, Shape, Simulation } from '../../toolkit.ts';
+import { inMs, paragraph, path, table } from '../../toolkit.ts';
 import { READ_POLICIES, type ReadPolicy } from '../algorithm/options.ts';
 import * as strings from './read-strings.ts';
 

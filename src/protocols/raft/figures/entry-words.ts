@@ -1,6 +1,6 @@
 /** How the figures name an entry of a log. */
 
-import type { Cell } from '../../../draw/scene/parts.ts';
+import type { Cell } from '../../toolkit.ts';
 import { type Configuration, describeCommand, type Entry } from '../algorithm/messages.ts';
 import * as strings from './log-strings.ts';
 

@@ -1,7 +1,7 @@
 /** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
 
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Group, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, Group, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf, statesIn } from '../../toolkit.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { configurationAt, configurationOf, followersOf, reachedByQuorum } from '../algorithm/quorum.ts';

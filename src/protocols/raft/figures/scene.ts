@@ -1,16 +1,8 @@
 /** Each server's term, vote and latest entries. */
 
 import * as words from '#strings/scene.ts';
-import {
-  type EventId,
-  type RunSoFar,
-  type Scenario,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, EventId, Row, RunSoFar, Scenario, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf, statesIn } from '../../toolkit.ts';
 import { compactedIndex, entryAt, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';

@@ -1,6 +1,6 @@
 /** What Raft's sentences take for granted, and a changed rule can undo. */
 
-import { fewest } from '../../../core/rules/rule.ts';
+import { fewest } from '../../toolkit.ts';
 import {
   hasEnoughVotes,
   isCurrentCandidate,

@@ -1,19 +1,9 @@
 /** Why a server that hears a leader gives no vote: a lease, PreVote or CheckQuorum binds it. */
 
-import {
-  type AtArrival,
-  inReach,
-  isCut,
-  optionsGiven,
-  type ProcessId,
-  type RunSoFar,
-  type Telling,
-  type Wait,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { lackOfMajority, roleIn, workingLeader } from '../../common/leader.ts';
 import { currentOperation } from '../../common/retries.ts';
+import type { AtArrival, ProcessId, RunSoFar, Telling, Wait, World } from '../../toolkit.ts';
+import { inReach, isCut, optionsGiven, withStatus } from '../../toolkit.ts';
 import { hasEnoughVotes, hearsLeader, isUpToDate, wouldElect } from '../algorithm/election.ts';
 import { ignoresCandidate } from '../algorithm/extensions/check-quorum.ts';
 import { ignoresOutsider } from '../algorithm/extensions/membership.ts';

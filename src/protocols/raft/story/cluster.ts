@@ -1,7 +1,7 @@
 /** Questions about a cluster and its past, which sentences, work and figures share. */
-import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+
 import type { Cluster, Groups } from '../../common/leader.ts';
+import { type ProcessId, present, stateIn, statesIn, type Trace, type World } from '../../toolkit.ts';
 import { hasEntry } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { type Configuration, stepsIn } from '../algorithm/messages.ts';

@@ -1,20 +1,19 @@
 /** How a run of Raft ended for its clients. */
-import { joined } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  isCut,
-  type Operation,
-  type OutcomeTelling,
-  optionsGiven,
-  type ProcessId,
-  type Risk,
-  type Scenario,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Sentence } from '../../../core/sim/protocol/telling.ts';
+
 import { hasWipe } from '../../common/has-wipe.ts';
 import { tellNoLeader, workingLeader } from '../../common/leader.ts';
+import type {
+  EndedRun,
+  Operation,
+  OutcomeTelling,
+  ProcessId,
+  Risk,
+  Scenario,
+  Sentence,
+  Trace,
+  World,
+} from '../../toolkit.ts';
+import { isCut, joined, optionsGiven } from '../../toolkit.ts';
 import { compactedIndex, hasEntry, termAt } from '../algorithm/log.ts';
 import { lastReceived, stepsIn } from '../algorithm/messages.ts';
 import { followersOf } from '../algorithm/quorum.ts';

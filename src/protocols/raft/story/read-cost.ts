@@ -1,9 +1,6 @@
 /** What reads pay for consistency when nothing fails: the "else" of PACELC (Abadi 2012). */
 import type { Words } from '#say';
-import { present } from '../../../core/base/assert.ts';
-import { meanOf } from '../../../core/base/mean.ts';
-import { inMs } from '../../../core/base/words.ts';
-import type { RunSoFar } from '../../../core/sim/define.ts';
+import { inMs, meanOf, present, type RunSoFar } from '../../toolkit.ts';
 import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as reasons from './reason-strings.ts';
 

@@ -1,6 +1,6 @@
 /** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
+import { listOf } from '../../toolkit.ts';
 
 export const asksInVain = (process: string) => say`${process} times out and asks whether it would be elected.`;
 

@@ -1,15 +1,7 @@
 /** A slow follower delays no commit, until the leader has no majority without it. */
 import { uncoloured } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type Fault,
-  inReach,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
+import type { Fault, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { inReach, isInForce, joined, tellObstacles } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 import * as reasons from './reason-strings.ts';
 

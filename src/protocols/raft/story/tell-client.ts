@@ -1,10 +1,9 @@
 /** The sentences about what clients get. */
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { compileOverFacts } from '../../../core/rules/rule.ts';
-import { type AtEvent, type EventId, inReach, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, EventId, Occasion, Telling } from '../../toolkit.ts';
+import { compileOverFacts, inReach, joined } from '../../toolkit.ts';
 import { lastReceived, lastSent, payloadAt, stepAt } from '../algorithm/messages.ts';
 import { holdsLease, isLeaseValid, isReadConfirmed, keepsPromise } from '../algorithm/reads.ts';
 import * as strings from '../strings.ts';

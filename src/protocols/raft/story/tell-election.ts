@@ -2,23 +2,11 @@
 
 import { fromTrace, type Words } from '#say';
 import { areDown } from '#strings/work.ts';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  isCut,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  type Trace,
-  tellObstacles,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import type { Reason } from '../../../story/why/holdup.ts';
 import { lackOfMajority, roleIn, whyNoLeader } from '../../common/leader.ts';
 import { isForced, triggerOf } from '../../common/past-events.ts';
 import { receivedSince } from '../../common/recent-history.ts';
+import type { AtArrival, AtEvent, AtStep, Occasion, ProcessId, Reason, Telling, Trace } from '../../toolkit.ts';
+import { isCut, joined, tellObstacles, withStatus } from '../../toolkit.ts';
 import {
   hasEnoughVotes,
   isCurrentCandidate,

@@ -1,19 +1,10 @@
 /** The sentences about leaders: how one takes office, keeps it and loses it. */
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  type Occasion,
-  statesIn,
-  type Telling,
-  type Trace,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { isInForce, partitionedLinks } from '../../../draw/scene/input/partitions.ts';
+
 import { lackOfMajority, roleIn } from '../../common/leader.ts';
 import { tellOldLeader } from '../../common/old-leader.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, EventId, Occasion, Telling, Trace } from '../../toolkit.ts';
+import { isInForce, joined, partitionedLinks, statesIn, withStatus } from '../../toolkit.ts';
 import { hasEnoughVotes, isCurrentLeader, isNewVoter, isUpToDate, voteCounts } from '../algorithm/election.ts';
 import { hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';

@@ -1,22 +1,11 @@
 /** The sentences about entries: appended, committed and replaced. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  type EventId,
-  type FocusSpec,
-  isCut,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { hasSince } from '../../common/recent-history.ts';
+import type { AtArrival, AtStep, EventId, FocusSpec, Occasion, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { isCut, isInForce, joined } from '../../toolkit.ts';
 import { compactedIndex, entriesBetween, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import {
   type AppendEntries,

@@ -2,9 +2,9 @@
 
 import type { Words } from '#say';
 import { areDown } from '#strings/work.ts';
-import { joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { joined } from '../../toolkit.ts';
 import { MAX_ROUNDS } from '../algorithm/extensions/membership.ts';
 import { entryAt } from '../algorithm/log.ts';
 import { describeCommand, type Entered, lastStep, payloadAt, REFUSAL } from '../algorithm/messages.ts';

@@ -1,13 +1,6 @@
 /** The sentences about the places where real implementations went wrong. They come before those of `tell.ts`. */
 
-import {
-  type AtArrival,
-  type AtStep,
-  narration,
-  type Occasion,
-  optionsGiven,
-  type Telling,
-} from '../../../core/sim/define.ts';
+import { type AtArrival, type AtStep, narration, type Occasion, optionsGiven, type Telling } from '../../toolkit.ts';
 import { isCurrentLeader, isUpToDate } from '../algorithm/election.ts';
 import { answersPreVote, grantsPreVote, takesRefusalTerm } from '../algorithm/extensions/pre-vote.ts';
 import { compactedIndex, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';

@@ -1,15 +1,7 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
 
 import { say } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  inReach,
-  narration,
-  type Occasion,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
+import { type AtStep, inReach, joined, narration, type Occasion, type Telling, tellObstacles } from '../../toolkit.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { type AppendEntriesReply, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import * as captions from '../algorithm/strings.ts';

@@ -1,20 +1,16 @@
 /** A majority is enough, no message counts twice, and only leases depend on the rate of a clock. */
 import type { Words } from '#say';
-import { timeText } from '../../../core/base/words.ts';
+import type { Incident, ProcessId, Scenario, Tolerance, Trace } from '../../toolkit.ts';
 import {
   durationsOnly,
   eventsOfKind,
-  type Incident,
   isServer,
   majorityNeed,
-  type ProcessId,
   reasonTable,
-  type Scenario,
   successions,
-  type Tolerance,
-  type Trace,
   timersOnly,
-} from '../../../core/sim/define.ts';
+  timeText,
+} from '../../toolkit.ts';
 import { extensionsIn } from '../algorithm/admin.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import * as reasons from './reason-strings.ts';

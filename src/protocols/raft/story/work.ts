@@ -2,26 +2,19 @@
 
 import { say, type Words } from '#say';
 import { lastLeader, nobody, waitsForAnswer } from '#strings/common-cluster.ts';
-import { joined } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  harmMeasure,
-  type OperationJob,
-  operationJobs,
-  operationText,
-  operationWork,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { clusterWait, leaderWork, oldLeaderOf, roleIn, workingLeader } from '../../common/leader.ts';
 import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
+import type { OperationJob, ProcessId, RunResult, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
+import {
+  eventsOfKind,
+  harmMeasure,
+  joined,
+  operationJobs,
+  operationText,
+  operationWork,
+  statesIn,
+} from '../../toolkit.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';

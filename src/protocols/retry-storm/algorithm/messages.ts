@@ -1,6 +1,5 @@
 /** Requests, each tried more than once, and replies. A reply names its try, for it is of use only while that is waited for. */
-import { inMs } from '../../../core/base/words.ts';
-import { type EventsOf, type Micros, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, inMs, type Micros, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export type Request = { readonly request: number; readonly attempt: number };
 

@@ -1,7 +1,6 @@
 /** The options of port and senders; durations in µs. */
 
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput, type Scenario } from '../../toolkit.ts';
 
 export const options = defineOptions({
   retry: {

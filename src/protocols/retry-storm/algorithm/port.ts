@@ -2,7 +2,7 @@
  * The port: one queue of bounded length for all senders, served in order, one request at a time.
  * What comes while the queue is full is dropped without a word, as a switch does (Kleppmann 2017, ch. 8, figure 8-2).
  */
-import { chart, type Micros, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { chart, type Micros, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type Of, type Request, send, step } from './messages.ts';
 import type { StormInput } from './options.ts';
 

@@ -3,20 +3,8 @@
  * answered in time. Without back-off the retries come just when they do most harm; with it they make room.
  */
 
-import {
-  type ClockReading,
-  cancelTimer,
-  drawWithin,
-  type Effect,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ClockReading, Effect, Micros, ProcessId, Reaction, World } from '../../toolkit.ts';
+import { cancelTimer, drawWithin, reducer, rulesOver, startTimer, statesIn } from '../../toolkit.ts';
 import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput } from './options.ts';
 

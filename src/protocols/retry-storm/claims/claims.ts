@@ -1,20 +1,6 @@
 /** What a port and its senders promise: nothing is lost track of, the queue is bounded, and an overload passes. */
-import { MAX_LOSS_PPM } from '../../../core/check/timely.ts';
-import {
-  broken,
-  type Claim,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  rangeOf,
-  type Situation,
-  type Step,
-  stateOf,
-  type TraceEvent,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, Finding, LiveWorld, ProcessId, Situation, Step, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { broken, MAX_LOSS_PPM, rangeOf, stateOf, undecided, upheld } from '../../toolkit.ts';
 import type { steps } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 import { port } from '../algorithm/port.ts';

@@ -1,15 +1,6 @@
 /** Load against useful replies, and below it the cause: a wait in the queue that is longer than the timeout. */
-import { lengthText } from '../../../core/base/words.ts';
-import { type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  pageAt,
-  type Scene,
-  scanSince,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { lengthText, pageAt, scanSince, statesIn, tiles, timeAxis } from '../../toolkit.ts';
 import { isPort } from '../algorithm/options.ts';
 import { port } from '../algorithm/port.ts';
 import { sender, surgeOf } from '../algorithm/sender.ts';

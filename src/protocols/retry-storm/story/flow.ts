@@ -1,6 +1,6 @@
 /** A run as flows: what came, was retried, dropped and answered, in equal slices of time. */
 
-import type { EventId, Micros, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type { EventId, Micros, Scan, Trace, TrueTime } from '../../toolkit.ts';
 import { stepAt } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 

@@ -1,6 +1,5 @@
 /** How loaded the server is, and whether the surge still lasts. */
-import { type FoundStep, stateOf, statesIn, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
+import { type FoundStep, scanSince, stateOf, statesIn, type Trace, type TrueTime, type World } from '../../toolkit.ts';
 import { type Request, stepsIn } from '../algorithm/messages.ts';
 import { port } from '../algorithm/port.ts';
 import { sender, surgeOf } from '../algorithm/sender.ts';

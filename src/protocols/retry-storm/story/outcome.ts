@@ -1,16 +1,7 @@
 /** Whether the overload has passed, judged by the last second of the run. */
 import { say, type Words } from '#say';
-import { count, lengthText } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type Risk,
-  statesIn,
-  type Telling,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { outagesOf } from '../../../draw/scene/xy-chart/parts.ts';
+import type { EndedRun, OutcomeTelling, Risk, Telling, World } from '../../toolkit.ts';
+import { count, lengthText, outagesOf, statesIn, withStatus } from '../../toolkit.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { hasRoom, port } from '../algorithm/port.ts';
 import { nextBackOff, sender } from '../algorithm/sender.ts';

@@ -1,15 +1,7 @@
 /** Tells whether the server works on requests that somebody still waits for. */
 import { say } from '#say';
-import { timeText } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  narration,
-  type Occasion,
-  optionsGiven,
-  rangeOf,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { AtStep, Occasion, Telling, World } from '../../toolkit.ts';
+import { narration, optionsGiven, rangeOf, timeText } from '../../toolkit.ts';
 import { lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isPort, options } from '../algorithm/options.ts';
 import { hasRoom } from '../algorithm/port.ts';

@@ -1,11 +1,5 @@
-import {
-  durationsOnly,
-  type FoundStep,
-  type Incident,
-  type ProcessId,
-  reasonTable,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
+import type { FoundStep, Incident, ProcessId, Tolerance } from '../../toolkit.ts';
+import { durationsOnly, reasonTable } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 

@@ -1,21 +1,9 @@
 /** What the server is for: each sender keeps getting replies in time. */
 
 import { say } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  harmMeasure,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  type Tally,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { servedJobs } from '../../common/served-jobs.ts';
+import type { EndedRun, Measure, ProcessId, Tally, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, harmMeasure, stateIn, withStatus } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 import { sender } from '../algorithm/sender.ts';

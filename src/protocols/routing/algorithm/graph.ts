@@ -1,7 +1,5 @@
 /** The network as a graph: the text of the option `links`, and distances in it. */
-import { allOf, fail, ok, type Result } from '../../../core/base/result.ts';
-import { abridged } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { abridged, allOf, fail, ok, type ProcessId, type Result } from '../../toolkit.ts';
 
 /** It works in both directions. */
 export type Link = { readonly from: ProcessId; readonly to: ProcessId };

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, and its usual mistakes. */
-import { offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { offer, onlyWith, section } from '../../toolkit.ts';
 import { mayForward } from './router.ts';
 import { acceptsPath, forgetsSilent, hidesRoute, isBetter, isReachable } from './table.ts';
 

@@ -1,6 +1,5 @@
 /** Updates build the tables, and packets follow them. */
-import { count } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export type Update = {
   /** null: the sender offers no route. */

@@ -1,5 +1,5 @@
 /** Times are µs, and far shorter than RIP's 30 s and 180 s. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { parseLinks } from './graph.ts';
 
 export const MAX_INFINITY = 64;

@@ -1,5 +1,5 @@
 /** A router's timers, and how it forwards packets by its table. */
-import { drawWithin, type Effect, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { drawWithin, type Effect, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Packet, type RouterEvent, send, step } from './messages.ts';
 import { create, type Router } from './state.ts';
 import { announcements, forget, learn } from './table.ts';

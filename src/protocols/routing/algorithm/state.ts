@@ -1,6 +1,5 @@
 /** What a router holds. Its table has one row, because the rows of other destinations would work alike. */
-import { assert, present } from '../../../core/base/assert.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { assert, type ProcessId, present } from '../../toolkit.ts';
 import { distancesFrom, type Link, neighborsOf, parseLinks } from './graph.ts';
 import type { RouterInput } from './options.ts';
 

@@ -1,13 +1,6 @@
 /** How a router builds its table: distributed Bellman-Ford, with distances (RFC 2453) or paths (RFC 4271). */
-import { isSame } from '../../../core/base/is-same.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { cancelTimer, isSame, rulesOver, startTimer } from '../../toolkit.ts';
 import { type RouteChange, send, step, type Update } from './messages.ts';
 import { MAX_INFINITY } from './options.ts';
 import type { Route, Router } from './state.ts';

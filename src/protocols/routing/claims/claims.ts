@@ -1,20 +1,6 @@
 /** What routing promises. Neither distances nor paths promise that no packet ever loops. */
-import { judgedBeforeFaults } from '../../../core/check/before-faults.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  highestOf,
-  type LiveWorld,
-  type Micros,
-  type Step,
-  situationAt,
-  type TraceEvent,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, Micros, Step, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { broken, highestOf, judgedBeforeFaults, situationAt, undecided, upheld, whileTimely } from '../../toolkit.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { routerOf, wrongTable } from './tables.ts';
 

@@ -1,6 +1,5 @@
 /** Compares the routers' tables with the real network. */
-import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, type Snapshot, stateOf } from '../../../core/sim/define.ts';
+import { type ProcessId, present, type Snapshot, stateOf } from '../../toolkit.ts';
 import { distancesFrom } from '../algorithm/graph.ts';
 import { hopsText } from '../algorithm/messages.ts';
 import { router } from '../algorithm/router.ts';

@@ -1,6 +1,5 @@
 /** The graph, with each router's row for the destination and an arrow to its next hop. */
-import type { ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+import { type Card, cardsOf, type ProcessId, type RunSoFar, type Scene, type World } from '../../toolkit.ts';
 import { pathText } from '../algorithm/messages.ts';
 import { destinationOf, type Router } from '../algorithm/state.ts';
 import { routerOf } from '../claims/tables.ts';

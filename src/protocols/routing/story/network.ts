@@ -1,5 +1,5 @@
 /** The whole network at one time, which no router sees. */
-import { isCut, type ProcessId, type World } from '../../../core/sim/define.ts';
+import { isCut, type ProcessId, type World } from '../../toolkit.ts';
 import { type Network, routerOf } from '../claims/tables.ts';
 
 export function networkOf(world: World): Network {

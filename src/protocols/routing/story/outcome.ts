@@ -1,7 +1,7 @@
 /** How long the tables took, and what became of the packets. */
 import { say } from '#say';
-import { count, joined, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Risk, World } from '../../toolkit.ts';
+import { count, joined, listOf, roundedLength, statesIn, timeText } from '../../toolkit.ts';
 import { router } from '../algorithm/router.ts';
 import { networkOf } from './network.ts';
 import { convergenceOf, packetsOf } from './work.ts';

@@ -1,6 +1,6 @@
 /** The sentence for a change of a routing table: its cause, then the new route. */
 import { say, type Words } from '#say';
-import type { AtStep, Telling } from '../../../core/sim/define.ts';
+import type { AtStep, Telling } from '../../toolkit.ts';
 import { hopsText, lastReceived, pathText, type RouteChange } from '../algorithm/messages.ts';
 import { destinationOf } from '../algorithm/state.ts';
 import { acceptsPath, isBetter, isReachable } from '../algorithm/table.ts';

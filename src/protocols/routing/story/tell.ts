@@ -1,8 +1,6 @@
 /** The sentences above the figure. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
+import { type AtStep, listOf, narration, type Telling, whySilent } from '../../toolkit.ts';
 import {
   type Delivery,
   type Discard,

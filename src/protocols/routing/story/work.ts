@@ -1,21 +1,8 @@
 /** Routers should have right tables, so that packets arrive. */
 import { say } from '#say';
-import {
-  countMeasure,
-  type EndedRun,
-  type EventId,
-  eventsOfKind,
-  type Fault,
-  harmMeasure,
-  type Job,
-  type Measure,
-  type Trace,
-  type TrueTime,
-  timeMeasure,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
+import type { EndedRun, EventId, Fault, Job, Measure, Trace, TrueTime, Work, World } from '../../toolkit.ts';
+import { countMeasure, eventsOfKind, harmMeasure, timeMeasure } from '../../toolkit.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { wrongTable } from '../claims/tables.ts';
 import { networkOf } from './network.ts';

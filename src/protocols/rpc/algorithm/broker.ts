@@ -3,18 +3,8 @@
  * time. It delivers them in order, the next one only after the last was acknowledged; without an acknowledgement it
  * delivers the same one again.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction } from '../../toolkit.ts';
+import { cancelTimer, PersistentMap, PersistentVector, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

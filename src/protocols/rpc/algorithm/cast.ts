@@ -1,6 +1,5 @@
 /** Who takes part: a server alone, or a broker `B1` before it. */
-import { present } from '../../../core/base/assert.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { type ProcessId, present } from '../../toolkit.ts';
 
 export function namedCast(count: number): readonly ProcessId[] {
   return count === 1 ? ['S1'] : ['B1', 'S1'];

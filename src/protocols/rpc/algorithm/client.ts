@@ -2,20 +2,8 @@
  * The client sends each payment again until it has a reply. A retry carries the key of the first try: only that tells the
  * server that it is no new payment.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  type Effect,
-  invoke,
-  type Micros,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../toolkit.ts';
+import { cancelTimer, invoke, PersistentMap, Queue, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

@@ -1,5 +1,5 @@
 /** A payment on its way: straight to the server and back, or by way of a broker that keeps it until it is consumed. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The options of a call. */
 
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { isBroker, serverOf } from './cast.ts';
 
 export const options = defineOptions({

@@ -1,16 +1,6 @@
 /** The server books payments. Entry and key are written in one go, so that a crash leaves both or neither. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  drawWithin,
-  type Effect,
-  type ProcessId,
-  type Range,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Range, Reaction } from '../../toolkit.ts';
+import { drawWithin, PersistentMap, PersistentVector, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
 

@@ -1,7 +1,7 @@
 /** What a caller may rely on: one effect a payment at most, no answer without its effect. */
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, type TraceEvent } from '../../../core/sim/define.ts';
+import type { Claim, EventId, Step, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt } from '../../toolkit.ts';
 import { brokerOf } from '../algorithm/cast.ts';
 import { steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,23 +1,17 @@
 /** What is owed: an answer to every request, a booking for every message that a broker has taken. */
 
 import { bilingual } from '#language';
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
+  PersistentMap,
+  present,
   rangeOf,
   stateOf,
-  type TraceEvent,
-  type TrueTime,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { broker as brokerMachine } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { messageOf } from '../algorithm/messages.ts';

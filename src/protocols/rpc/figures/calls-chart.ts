@@ -1,10 +1,8 @@
 /** The calls over time: requests, the server's work on each, and replies. */
 import * as common from '#strings/scene.ts';
-import { roundedLength } from '../../../core/base/words.ts';
-import type { Bar, Pair, XyElement } from '../../../core/scene/xy-chart.ts';
-import type { RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Journey, journeyElements, journeysSince, recentTimes } from '../../common/message-elements.ts';
+import type { Bar, Pair, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { cardsOf, roundedLength } from '../../toolkit.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';
 import { keyOf } from '../algorithm/client.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';

@@ -1,17 +1,8 @@
 /** Clients with their payment and its key, the server with its ledger and the keys that it knows, and a broker between. */
 
-import {
-  type EventId,
-  eventsOfKind,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, colored, type Scene } from '../../../draw/scene/parts.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
+import type { Card, Cell, EventId, ProcessState, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, colored, eventsOfKind, stateOf, statesIn } from '../../toolkit.ts';
 import { type Broker, broker, brokerStorage, keepsMessages } from '../algorithm/broker.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';
 import { type Client, client, keyOf, openPayments, retries, sendsKey } from '../algorithm/client.ts';

@@ -1,6 +1,5 @@
-import { joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type EndedRun, joined, type OutcomeTelling, type Risk, type World } from '../../toolkit.ts';
 import { brokerOf } from '../algorithm/cast.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { isCopy } from '../algorithm/server.ts';

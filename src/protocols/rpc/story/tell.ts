@@ -1,19 +1,8 @@
 /** The moments of a payment: its tries, its booking, its reply, and what a crash forgets. */
 import { say } from '#say';
-import {
-  type AtEvent,
-  type AtStep,
-  eventsOfKind,
-  type FocusSpec,
-  type MessageQuery,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, FocusSpec, MessageQuery, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { eventsOfKind, narration, stateIn, withStatus } from '../../toolkit.ts';
 import { broker, heldBy, keepsMessages } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { client, isWaiting, retries, sendsKey } from '../algorithm/client.ts';

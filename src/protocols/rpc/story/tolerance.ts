@@ -1,14 +1,7 @@
 /** Why a payment is booked once despite a fault. */
 import type { Words } from '#say';
-import {
-  type Incident,
-  isServer,
-  type ProcessId,
-  reasonTable,
-  type Scenario,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
+import { type Incident, isServer, type ProcessId, reasonTable, type Scenario, type Tolerance } from '../../toolkit.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

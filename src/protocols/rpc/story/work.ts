@@ -1,20 +1,8 @@
 /** Every payment should be answered, and be in the ledger exactly once. */
 
-import {
-  countMeasure,
-  harmMeasure,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type TrueTime,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { Job, Measure, ProcessId, RunSoFar, TrueTime, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, operationJobs, stateIn } from '../../toolkit.ts';
 import { ackCounts, broker, brokerStorage, heldBy } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { client, keyOf, openPayments } from '../algorithm/client.ts';

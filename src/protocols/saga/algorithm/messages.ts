@@ -1,6 +1,5 @@
 /** The events that carry a saga from service to service, and the step that records each local transaction. */
-import { abridged } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, type Tone, vocabularyOf } from '../../../core/sim/define.ts';
+import { abridged, type EventsOf, message, type ProcessId, type Tone, vocabularyOf } from '../../toolkit.ts';
 
 /** Orders are numbered from 1. */
 export type Order = { readonly order: number; readonly item: string };

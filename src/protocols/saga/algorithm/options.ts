@@ -1,6 +1,6 @@
 /** The shop: its three services, what it sells, what clients ask, and rules to leave out. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { OptionsOf, OwnOperation, ProcessInput } from '../../toolkit.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../toolkit.ts';
 
 export const SAGAS = 'Garcia-Molina, Salem 1987';
 export const PATTERNS = 'Richardson, Microservices Patterns, 2018';

@@ -1,7 +1,5 @@
 /** A service. An event starts a local transaction; the states are those of its relay, which empties the outbox. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import { chart, type Reaction } from '../../../core/sim/define.ts';
+import { chart, PersistentMap, Queue, type Reaction } from '../../toolkit.ts';
 import { type EventType, type Of, type SagaEvent, send, step } from './messages.ts';
 import { PATTERNS, type SagaInput } from './options.ts';
 import {

@@ -2,9 +2,7 @@
  * The local transactions of the three services. Each commits at once, and puts the event that starts the next one into
  * the outbox (choreography). Forwards: create, charge, reserve, confirm. Backwards: refund, cancel.
  */
-import type { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Queue } from '../../../core/base/queue.ts';
-import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { type PersistentMap, type ProcessId, type Queue, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type EventType, type Of, type Order, type OrderStatus, send, step } from './messages.ts';
 import { ORDERS, PATTERNS, PAYMENTS, PRICE, SAGAS, type SagaInput, STOCK } from './options.ts';
 

@@ -1,19 +1,7 @@
 /** What a saga promises, and the isolation that it does not promise. */
 
-import { own } from '../../../core/base/own.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type Situation,
-  type Step,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, Situation, Step } from '../../toolkit.ts';
+import { broken, own, PersistentMap, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { type OrderStatus, steps } from '../algorithm/messages.ts';
 import { ORDERS, PATTERNS, SAGAS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';

@@ -1,7 +1,6 @@
 /** An order goes down through the services, and its compensations come back up. Acks are left out. */
 
-import type { RunSoFar, TraceEvent, World } from '../../../core/sim/define.ts';
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
+import type { Badge, Phase, PhaseReader, RunSoFar, Scene, Send, TraceEvent, World } from '../../toolkit.ts';
 import { type EventType, messageOf, type OrderStatus, stepOf } from '../algorithm/messages.ts';
 import { PAYMENTS, PRICE } from '../algorithm/options.ts';
 import { balanceAfter } from '../story/history.ts';

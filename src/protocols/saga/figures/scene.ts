@@ -1,15 +1,6 @@
 /** The services in the order of their steps: what each has committed, what it has undone, and what is in its outbox. */
-import { abridged, count } from '../../../core/base/words.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ClientOperation, ProcessState, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { abridged, cardsOf, clientCard, count, stateIn, stateOf, statesIn } from '../../toolkit.ts';
 import { type Commit, messages, type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS, PRICE, SERVICES } from '../algorithm/options.ts';
 import { keepsOutbox, service } from '../algorithm/service.ts';

@@ -1,6 +1,6 @@
 /** What the trace shows of the orders and the balance. */
 import { say, type Words } from '#say';
-import { eventsOfKind, type RunSoFar, type Scenario, type Trace } from '../../../core/sim/define.ts';
+import { eventsOfKind, type RunSoFar, type Scenario, type Trace } from '../../toolkit.ts';
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { options, PAYMENTS, PRICE } from '../algorithm/options.ts';
 

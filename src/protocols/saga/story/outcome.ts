@@ -1,8 +1,7 @@
 /** How the orders ended, and whether the money is right. */
 import { say } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { count, listOf, type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { PAYMENTS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';

@@ -1,22 +1,12 @@
 /** The sentence of the moment: which step commits, fails or is undone, and what a crash does to the outbox. */
 
 import { say } from '#say';
-import { abridged } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type EventId,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, AtStep, EventId, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { abridged, narration, stateIn, withStatus } from '../../toolkit.ts';
 import { type Commit, lastStep, type messages, type OrderStatus, type steps } from '../algorithm/messages.ts';
 import { PAYMENTS, PRICE } from '../algorithm/options.ts';
 import { keepsOutbox, service } from '../algorithm/service.ts';

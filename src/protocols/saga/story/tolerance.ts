@@ -1,12 +1,5 @@
-import { isSame } from '../../../core/base/is-same.ts';
-import {
-  type EventId,
-  type Incident,
-  isServer,
-  type ProcessId,
-  reasonTable,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
+import type { EventId, Incident, ProcessId, Tolerance } from '../../toolkit.ts';
+import { isSame, isServer, reasonTable } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { SERVICES } from '../algorithm/options.ts';
 import { lostStep } from './outcome.ts';

@@ -1,20 +1,8 @@
 /** Every order should end, and every request get an answer. Cancelling an order that cannot be filled counts as done. */
 import { say } from '#say';
-import {
-  countMeasure,
-  harmMeasure,
-  type Job,
-  operationJobs,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
+import type { Job, ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, operationJobs, stateIn, statesIn } from '../../toolkit.ts';
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';

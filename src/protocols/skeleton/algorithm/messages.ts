@@ -2,7 +2,7 @@
  * What the processes say to each other.
  * Payloads are types, not interfaces, so that the compiler knows them to be JSON.
  */
-import { type EventsOf, message, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, vocabularyOf } from '../../toolkit.ts';
 
 export type Ping = { readonly round: number };
 

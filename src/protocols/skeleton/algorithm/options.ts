@@ -1,5 +1,5 @@
 /** What a scenario can set: `set S1 interval=50ms`. Times are µs. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   interval: {

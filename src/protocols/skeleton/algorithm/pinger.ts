@@ -1,5 +1,5 @@
 /** One kind of process: its state, its rules, its handlers, and the chart that says when each applies. */
-import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { chart, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type PingEvent, send } from './messages.ts';
 import type { PingInput } from './options.ts';
 

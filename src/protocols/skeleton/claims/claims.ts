@@ -1,13 +1,6 @@
 /** What the algorithm promises, watched while the run grows, and moments worth a name that break no promise. */
 
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Situation,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, type ProcessId, type Situation, type TraceEvent } from '../../toolkit.ts';
 import { messageOf } from '../algorithm/messages.ts';
 
 /** By process: the last round it began, and the event that began it. */

@@ -1,7 +1,6 @@
 /** The figure as data: who holds what. The renderer adds messages, faults, timers and controls (docs/scenes.md). */
 
-import { stateOf, type World } from '../../../core/sim/define.ts';
-import { cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, type Scene, stateOf, type World } from '../../toolkit.ts';
 import { keepsCount, pinger } from '../algorithm/pinger.ts';
 
 export function scene(world: World): Scene {

@@ -1,7 +1,6 @@
 /** The last sentence of a run whose work is done. Return `allowed` for damage that no claim forbids. */
 import { say } from '#say';
-import { count } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { count, type EndedRun, type OutcomeTelling, type World } from '../../toolkit.ts';
 import { pongsIn } from './work.ts';
 
 export function outcome(_: World, { trace }: EndedRun): OutcomeTelling {

@@ -1,6 +1,6 @@
 /** The sentences above the figure. Faults and broken claims have theirs already (docs/dev/moments.md). */
 import { say } from '#say';
-import { type AtArrival, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import { type AtArrival, narration, type Occasion, type Telling } from '../../toolkit.ts';
 import type { messages, Ping, steps } from '../algorithm/messages.ts';
 import { pongCounts } from '../algorithm/pinger.ts';
 

@@ -1,21 +1,8 @@
 /** What the system is for. The lab computes the outcome’s colour and each fault’s effect from it. */
 
 import { say } from '#say';
-import { count, kebabCase, timeText } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  type EventId,
-  eventsOfKind,
-  type Measure,
-  type ProcessId,
-  recurringJobs,
-  stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, EventId, Measure, ProcessId, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { count, countMeasure, eventsOfKind, kebabCase, recurringJobs, stateIn, timeText } from '../../toolkit.ts';
 import { pinger } from '../algorithm/pinger.ts';
 
 export function pongsIn(trace: Trace): readonly EventId[] {

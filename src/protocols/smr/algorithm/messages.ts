@@ -1,13 +1,7 @@
 /** What clients, replicas and the sequencer say to each other. */
 
-import {
-  type EventsOf,
-  message,
-  type OperationKind,
-  operationText,
-  type ProcessId,
-  vocabularyOf,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, OperationKind, ProcessId } from '../../toolkit.ts';
+import { message, operationText, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /** What a client wants done; client and request name it for good. */

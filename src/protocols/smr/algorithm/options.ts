@@ -1,5 +1,5 @@
 /** The knobs of state machine replication, and whatever a replica is started with. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const options = defineOptions({
   catchUp: {

@@ -1,6 +1,6 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { chart, type Effect, type ProcessId, type Reaction, rulesOver, weigh } from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { chart, PersistentVector, rulesOver, weigh } from '../../toolkit.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
 import { applyEntry, digestAfter, digestOf, EMPTY, extended, lastRequest, type State } from './state-machine.ts';

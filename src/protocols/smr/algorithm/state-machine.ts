@@ -1,6 +1,5 @@
 /** The state machine that every replica runs: keys with a text and the time of its last change, and what clients were answered. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { Fnv64 } from '../../../core/model/trace/fnv.ts';
+import { Fnv64, PersistentMap } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 import type { Command, Entry } from './messages.ts';
 

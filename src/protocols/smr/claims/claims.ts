@@ -1,19 +1,8 @@
 /** What replication of a state machine rests on: one order, each command once, and operations that depend on nothing else. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  allConnected,
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  type Step,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Step } from '../../toolkit.ts';
+import { allConnected, broken, PersistentMap, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 import { digestOf, EMPTY } from '../algorithm/state-machine.ts';

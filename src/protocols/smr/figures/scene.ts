@@ -1,17 +1,7 @@
 /** The logs of the replicas under each other, and the state that each has computed from its log. */
 
-import { timeText } from '../../../core/base/words.ts';
-import type { Span } from '../../../core/scene/scene.ts';
-import {
-  operationText,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, RunSoFar, Scene, Span, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, firstInMiddle, operationText, stateOf, statesIn, timeText } from '../../toolkit.ts';
 import { type Applied, commandText, type Entry, nameOf, stepsIn } from '../algorithm/messages.ts';
 import { mayReadClock, type Replica, replica } from '../algorithm/replica.ts';
 import * as strings from '../strings.ts';

@@ -1,5 +1,5 @@
 /** How a run ends: whether the replicas have the whole log, and the same state. */
-import { type EndedRun, livingStates, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, livingStates, type OutcomeTelling, statesIn, type World } from '../../toolkit.ts';
 import { replica } from '../algorithm/replica.ts';
 import { digestOf } from '../algorithm/state-machine.ts';
 import * as strings from '../strings.ts';

@@ -1,17 +1,9 @@
 /** Which place a command gets, and what the replicas make of the log. */
 
 import { say } from '#say';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  livingStates,
-  narration,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtArrival, AtEvent, AtStep, ProcessId, Telling } from '../../toolkit.ts';
+import { livingStates, narration, stateIn } from '../../toolkit.ts';
 import {
   type Applied,
   type Command,

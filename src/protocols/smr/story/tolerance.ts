@@ -1,5 +1,5 @@
 /** Only the sequencer is needed, replicas fetch what they miss, and no command takes effect twice. */
-import { type Incident, isServer, type ProcessId, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, isServer, type ProcessId, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

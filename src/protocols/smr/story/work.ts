@@ -1,24 +1,11 @@
 /** What the replicas are for, and what their processes wait for. */
 
 import { waitsForAnswer } from '#strings/common-cluster.ts';
-import {
-  harmMeasure,
-  inReach,
-  type Job,
-  livingStates,
-  type Measure,
-  operationText,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { appliedWork } from '../../common/unapplied.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { harmMeasure, inReach, livingStates, operationText, stateIn, statesIn } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 import * as strings from '../strings.ts';

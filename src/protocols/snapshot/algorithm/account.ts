@@ -1,15 +1,6 @@
 /** An account that pays others, and follows the two marker rules of Chandy and Lamport (1985, §3.2). */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  drawWithin,
-  type Effect,
-  MS,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../toolkit.ts';
+import { drawWithin, MS, PersistentMap, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Of, type Received, send, step } from './messages.ts';
 import { type AccountInput, PACE, SOURCE } from './options.ts';
 import { type Neighbours, neighboursOf } from './topology.ts';

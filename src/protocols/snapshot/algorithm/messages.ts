@@ -1,5 +1,5 @@
 /** Payments and markers, and the steps of taking a snapshot. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** Snapshots are numbered from 1. Accounts that start the same number take one snapshot together. */
 export type OfSnapshot = { readonly snapshot: number };

@@ -1,5 +1,5 @@
 /** What a scenario can choose: the money, payments at random, and the channels. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { parseChannels } from './topology.ts';
 
 export const SOURCE = 'Chandy, Lamport 1985';

@@ -1,8 +1,5 @@
 /** The option `channels`: a directed graph, written as `all` or as a list such as `S1->S2,S2-S3`. */
-import { assert } from '../../../core/base/assert.ts';
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { abridged } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { abridged, assert, fail, ok, type ProcessId, type Result } from '../../toolkit.ts';
 
 type Channel = readonly [from: ProcessId, to: ProcessId];
 

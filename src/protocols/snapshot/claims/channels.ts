@@ -1,6 +1,5 @@
 /** The premise of the algorithm, watched in the run: each channel delivers every message once and in order. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Claim, type ProcessId, type TraceEvent, undecided } from '../../../core/sim/define.ts';
+import { type Claim, PersistentMap, type ProcessId, type TraceEvent, undecided } from '../../toolkit.ts';
 import { messageOf } from '../algorithm/messages.ts';
 
 interface Memory<Inner> {

@@ -1,16 +1,6 @@
 /** What a snapshot promises: it has all the money, its cut is consistent, and it ends. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type Situation,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, Situation } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { type Account, account, openingTotal, partOf } from '../algorithm/account.ts';
 import { dollars, messageOf, stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

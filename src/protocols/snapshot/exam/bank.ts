@@ -1,8 +1,6 @@
 /** The payments of a run, and the rules that say which cuts through them the markers can make. */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ViolatedClaim } from '../../../core/questions/exam.ts';
+import { listOf, type ProcessId, type ViolatedClaim } from '../../toolkit.ts';
 import { dollars } from '../algorithm/messages.ts';
 
 export interface Channel {

@@ -1,7 +1,6 @@
 /** Changes of the marker rules. Some are asked twice, because they are safe on a one-way ring. */
 
-import { type ExamAction, type ExamChange, exam } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type ExamAction, type ExamChange, exam, type HeldRun } from '../../toolkit.ts';
 import { account } from '../algorithm/account.ts';
 import type { Bank } from './bank.ts';
 import { balanceAfter, channelName } from './bank.ts';

@@ -1,7 +1,6 @@
 /** Can the accounts record at these points? Not every consistent cut is one that the markers can make. */
 
-import { present } from '../../../core/base/assert.ts';
-import { exam } from '../../../core/questions/exam.ts';
+import { exam, present } from '../../toolkit.ts';
 import { dollars } from '../algorithm/messages.ts';
 import {
   type Bank,

@@ -1,12 +1,7 @@
 /** Chandy-Lamport as an exam tells it: three accounts pay each other, and take one snapshot. */
 
-import { assert, present } from '../../../core/base/assert.ts';
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import type { ExamAction, ExamModel } from '../../../core/questions/exam.ts';
-import { eventsOfKind } from '../../../core/sim/define/work.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { Flight } from '../../../core/sim/world.ts';
+import type { ExamAction, ExamModel, Flight, HeldRun, ProcessId, Scenario } from '../../toolkit.ts';
+import { assert, eventsOfKind, listOf, present } from '../../toolkit.ts';
 import { account, partOf } from '../algorithm/account.ts';
 import { dollars, messageOf, payloadAt, stepOf, steps, stepsIn } from '../algorithm/messages.ts';
 import { parseChannels } from '../algorithm/topology.ts';

@@ -1,7 +1,6 @@
 /** The exam questions of Chandy-Lamport snapshots. */
 
-import { listOf } from '../../../core/base/words.ts';
-import { type ExamKind, exam } from '../../../core/questions/exam.ts';
+import { type ExamKind, exam, listOf } from '../../toolkit.ts';
 import { finishes, isInTransit } from '../algorithm/account.ts';
 import { type Bank, crossingCut, isBeforeCut, transferText } from './bank.ts';
 import { changes } from './changes.ts';

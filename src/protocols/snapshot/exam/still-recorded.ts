@@ -1,9 +1,6 @@
 /** Which balances and channels can still be recorded, while the initiator's markers are under way? */
 
-import { listOf } from '../../../core/base/words.ts';
-import { exam, type Possibility, type TakenStep } from '../../../core/questions/exam.ts';
-import { RandomSource } from '../../../core/sim/random-source.ts';
-import { hash } from '../../../core/sim/randomness.ts';
+import { exam, hash, listOf, type Possibility, RandomSource, type TakenStep } from '../../toolkit.ts';
 import { account } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
 import {

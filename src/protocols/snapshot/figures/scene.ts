@@ -1,7 +1,7 @@
 /** Each account with its balance and its part of the latest snapshot, in a frame that adds the parts up. */
 
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Group, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, stateOf } from '../../toolkit.ts';
 import { type Account, account, hasFinished, inTransit, type Part, partOf } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
 import { type Totals, totalsIn } from '../story/totals.ts';

@@ -1,14 +1,7 @@
 /** The cut of a snapshot in the trace: where the accounts recorded, and which payments cross it. */
 import { say, type Words } from '#say';
-import {
-  type EventId,
-  eventsOfKind,
-  type FocusSpec,
-  type FoundStep,
-  type ProcessId,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import type { EventId, EventNote, FocusSpec, FoundStep, ProcessId, Trace } from '../../toolkit.ts';
+import { eventsOfKind } from '../../toolkit.ts';
 import { type Account, partOf } from '../algorithm/account.ts';
 import { dollars, lastStep, type Payment, payloadAt, type Recorded, stepsIn } from '../algorithm/messages.ts';
 import type { Totals } from './totals.ts';

@@ -1,5 +1,5 @@
 /** The money that the channels of a run have lost or doubled. */
-import { type EventId, eventsOfKind, type Trace } from '../../../core/sim/define.ts';
+import { type EventId, eventsOfKind, type Trace } from '../../toolkit.ts';
 import { payloadAt } from '../algorithm/messages.ts';
 
 /** In dollars. */

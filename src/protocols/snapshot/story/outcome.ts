@@ -1,16 +1,8 @@
 /** Whether the snapshots of a run add up. */
 
 import { say } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type OutcomeTelling,
-  type Risk,
-  stateIn,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Risk, World } from '../../toolkit.ts';
+import { eventsOfKind, joined, stateIn, statesIn } from '../../toolkit.ts';
 import { account, finishes, isInTransit, markerDelay, partOf } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
 import { allTheMoney, wrongTotal } from '../claims/claims.ts';

@@ -1,17 +1,7 @@
 /** The sentence of the moment: who pays, who records what, and what the snapshot adds up to. */
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  eventsOfKind,
-  narration,
-  stateIn,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import type { AtArrival, AtEvent, AtStep, EventNote, Telling, Trace } from '../../toolkit.ts';
+import { eventsOfKind, listOf, narration, stateIn } from '../../toolkit.ts';
 import { account, finishes, isInTransit, markerDelay, markersIn } from '../algorithm/account.ts';
 import {
   dollars,

@@ -1,5 +1,5 @@
-import { eventsOfKind, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { eventsOfKind, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { allTotals } from './totals.ts';
 

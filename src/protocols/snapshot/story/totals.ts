@@ -1,6 +1,6 @@
 /** The latest snapshot as an observer adds it up. The accounts themselves never collect their parts. */
 import { say, type Words } from '#say';
-import { statesIn, type World } from '../../../core/sim/define.ts';
+import { statesIn, type World } from '../../toolkit.ts';
 import { account, hasFinished, inTransit, openingTotal, partOf } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
 

@@ -1,22 +1,9 @@
 /** Each snapshot that is asked for should be finished by every account. */
 
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  harmMeasure,
-  type Job,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Job, ProcessId, RunResult, RunSoFar, Wait, Work, World } from '../../toolkit.ts';
+import { eventsOfKind, harmMeasure, listOf, stateIn, withStatus } from '../../toolkit.ts';
 import { account, markerDelay } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
 import { damageIn } from './damage.ts';

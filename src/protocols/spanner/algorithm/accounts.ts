@@ -1,5 +1,5 @@
 /** Two accounts, each stored by its own group of three servers. */
-import type { Cast, ProcessId } from '../../../core/sim/define.ts';
+import type { Cast, ProcessId } from '../../toolkit.ts';
 
 export const ACCOUNTS = ['Alice', 'Bob'] as const;
 export type Account = (typeof ACCOUNTS)[number];

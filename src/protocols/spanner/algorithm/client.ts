@@ -1,16 +1,6 @@
 /** A client runs one transaction at a time, and retries it until it succeeds (Spanner §4.2.1 and §4.2.2). */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  chart,
-  type Effect,
-  invoke,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
+import { chart, invoke, present, Queue, respond } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, accountNamed, accountOf, GROUPS, otherThan } from './accounts.ts';
 import { type Audit, type Of, type SpannerEvent, send, step, type Transfer, type Version } from './messages.ts';
 import { PAPER, type Settings, type SpannerInput } from './options.ts';

@@ -1,7 +1,8 @@
 /** Two-phase commit between the leaders of two groups (Spanner §4.2.1). */
-import { andThen, type Micros, MS, type WithReading } from '../../../core/sim/define.ts';
+
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { uncommitted } from '../../raft/algorithm/record-log.ts';
+import { andThen, type Micros, MS, type WithReading } from '../../toolkit.ts';
 import { GROUPS } from './accounts.ts';
 import { applyRecord, type LogRecord, newestIn, outcomeOf, versionAt } from './ledger.ts';
 import { lockOf } from './locks.ts';

@@ -1,8 +1,5 @@
 /** The replicated state of one account. Every server of its group computes it from the same log. */
-import { present, unreachable } from '../../../core/base/assert.ts';
-import { countWhile } from '../../../core/base/count-while.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import { countWhile, PersistentMap, PersistentVector, present, unreachable } from '../../toolkit.ts';
 import { idOf, type Transfer, type Version, type Write } from './messages.ts';
 
 export type LogRecord =

@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { auditTimestamp } from './client.ts';
 import { commitTimestamp, hasPassed, waitsForCopies } from './commit.ts';
 import { wounds } from './locks.ts';

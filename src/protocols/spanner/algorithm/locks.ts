@@ -1,5 +1,5 @@
 /** The account's lock, with wound-wait against deadlocks (Spanner §4.2.1). */
-import { present } from '../../../core/base/assert.ts';
+import { present } from '../../toolkit.ts';
 import { newestIn, outcomeOf } from './ledger.ts';
 import { type Of, send, step, type Transfer } from './messages.ts';
 import { PAPER } from './options.ts';

@@ -1,6 +1,7 @@
 /** The messages and steps of transfers (Spanner §4.2.1) and audits (§4.2.2). */
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 import { type Account, dollars, otherThan } from './accounts.ts';
 
 /** One attempt at a transfer. A retry keeps `began`, its age for wound-wait. The payer's group coordinates. */

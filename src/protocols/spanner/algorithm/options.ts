@@ -1,13 +1,6 @@
 /** What a scenario can choose: options, operations, and rules to leave out. */
-import {
-  defineOptions,
-  type Micros,
-  MS,
-  type OptionsOf,
-  type ProcessInput,
-  type Scenario,
-} from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import type { Micros, OptionsOf, OwnOperation, ProcessInput, Scenario } from '../../toolkit.ts';
+import { defineOptions, MS } from '../../toolkit.ts';
 import { options as trueTime } from '../../truetime/shared.ts';
 import { type Account, accountNamed } from './accounts.ts';
 

@@ -1,5 +1,5 @@
 /** A server as a member of its group: the log, the leader's lease, and a change of leader. */
-import type { Effect, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';
+
 import {
   isInCharge,
   type Member,
@@ -15,6 +15,7 @@ import {
   startWithElection,
   uncommitted,
 } from '../../raft/algorithm/record-log.ts';
+import type { Effect, ProcessId, Reaction, WithReading } from '../../toolkit.ts';
 import { type Account, accountOf, GROUPS, otherThan } from './accounts.ts';
 import { applyRecord, type Ledger, type LogRecord, newestIn, openLedger, outcomeOf } from './ledger.ts';
 import { type Audit, idOf, send, step, type Transfer } from './messages.ts';

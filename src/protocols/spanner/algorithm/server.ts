@@ -1,6 +1,7 @@
 /** A server follows or leads. A leader's states are the phases of the transfer that holds its lock. */
-import { chart, type ProcessId, type WithReading, type World } from '../../../core/sim/define.ts';
+
 import { isInCharge, onRaftEvents, type RaftMessage, type RaftTimer } from '../../raft/algorithm/embedded.ts';
+import { chart, type ProcessId, type WithReading, type World } from '../../toolkit.ts';
 import {
   abort,
   answerWithoutLock,

@@ -1,6 +1,5 @@
 /** TrueTime (Spanner §3). Timestamps are whole milliseconds, so that a reader can compare them at a glance. */
-import { capped } from '../../../core/base/overflow.ts';
-import { type Micros, MS, rulesOver, type WithReading } from '../../../core/sim/define.ts';
+import { capped, type Micros, MS, rulesOver, type WithReading } from '../../toolkit.ts';
 import { intervalAt } from '../../truetime/shared.ts';
 import type { Settings } from './options.ts';
 

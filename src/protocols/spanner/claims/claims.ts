@@ -1,6 +1,6 @@
 /** Spanner's promises, observed from the clients' results and the leaders' outcomes. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Situation, type Step, situationAt } from '../../../core/sim/define.ts';
+import type { Claim, EventId, Situation, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, accountOf, dollars } from '../algorithm/accounts.ts';
 import { type AuditResult, idOf, steps } from '../algorithm/messages.ts';
 import { PAPER } from '../algorithm/options.ts';

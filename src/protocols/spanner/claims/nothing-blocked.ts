@@ -1,22 +1,18 @@
 /** The liveness claim: unlike plain two-phase commit, no crash of one server or client blocks the others. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { EventId, LiveWorld, Micros, ProcessId, TrueTime } from '../../toolkit.ts';
 import {
   broken,
   connectedBothWays,
-  type EventId,
   highestOf,
-  type LiveWorld,
   lowestOf,
-  type Micros,
   MS,
-  type ProcessId,
+  PersistentMap,
   rangeOf,
   stateOf,
-  type TrueTime,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { ACCOUNTS, accountOf, GROUPS } from '../algorithm/accounts.ts';
 import { options, PAPER } from '../algorithm/options.ts';
 import { server } from '../algorithm/server.ts';

@@ -1,6 +1,6 @@
 /** An audit in the chart of versions: its reads, their waits and answers, and the total. */
-import { type EventId, MS, type RunSoFar, type Trace, type TrueTime } from '../../../core/sim/define.ts';
-import { messageElements, type Pair, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { EventId, Pair, RunSoFar, Trace, TrueTime, XyElement } from '../../toolkit.ts';
+import { MS, messageElements } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, dollars } from '../algorithm/accounts.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { openingTotal } from '../algorithm/options.ts';

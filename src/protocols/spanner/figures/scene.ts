@@ -1,8 +1,9 @@
 /** Two groups of servers: who leads, who holds a lock, and who has a copy of the decision. */
-import { type RunSoFar, stateOf, type Trace, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { uncommitted } from '../../raft/algorithm/record-log.ts';
+import type { Card, Cell, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf } from '../../toolkit.ts';
 import { dollars, GROUPS } from '../algorithm/accounts.ts';
 import { type LogRecord, outcomeOf, versionAt } from '../algorithm/ledger.ts';
 import { idOf, stepsIn, type Transfer } from '../algorithm/messages.ts';

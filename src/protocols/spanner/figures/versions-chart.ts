@@ -1,17 +1,7 @@
 /** Each account as a row of versions along the time axis, with the audit's timestamp as a line through both. */
 
-import { roundedLength } from '../../../core/base/words.ts';
-import {
-  changedRuleIds,
-  MS,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Pair, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, ProcessId, RunSoFar, Scenario, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { changedRuleIds, MS, roundedLength, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, dollars, otherThan } from '../algorithm/accounts.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
 import { epsilonOf, openingBalance } from '../algorithm/options.ts';

@@ -1,5 +1,5 @@
 /** The recent past of the accounts and audits, read from the trace for sentences and figures. */
-import type { AtStep, ProcessId, Trace } from '../../../core/sim/define.ts';
+import type { AtStep, ProcessId, Trace } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, accountOf, GROUPS } from '../algorithm/accounts.ts';
 import {
   type Audit,

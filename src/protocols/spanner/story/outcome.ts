@@ -1,7 +1,6 @@
 /** The final balances, and whether the audits were right. */
 import { say, type Words } from '#say';
-import { joined, separated } from '../../../core/base/words.ts';
-import type { OutcomeTelling, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { joined, type OutcomeTelling, type RunSoFar, separated, type Trace, type World } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, dollars, otherThan } from '../algorithm/accounts.ts';
 import { lastStep, stepsIn, type Version } from '../algorithm/messages.ts';
 import { openingBalance, openingTotal } from '../algorithm/options.ts';

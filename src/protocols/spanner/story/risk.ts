@@ -1,7 +1,7 @@
 /** The clock errors and lost disks with which Spanner promises nothing. */
 import { say } from '#say';
-import type { Micros, ProcessId, Risk, RunSoFar } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { Micros, ProcessId, Risk, RunSoFar } from '../../toolkit.ts';
 import { accountOf } from '../algorithm/accounts.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { epsilonOf } from '../algorithm/options.ts';

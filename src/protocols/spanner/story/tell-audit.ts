@@ -1,7 +1,6 @@
 /** The sentences about audits. */
 import { say, type Words } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import { MS, type Telling } from '../../../core/sim/define.ts';
+import { MS, roundedLength, type Telling } from '../../toolkit.ts';
 import { accountOf, dollars, otherThan } from '../algorithm/accounts.ts';
 import { auditTimestamp } from '../algorithm/client.ts';
 import { commitTimestamp, hasPassed } from '../algorithm/commit.ts';

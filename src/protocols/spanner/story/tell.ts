@@ -1,17 +1,10 @@
 /** The sentences about transfers and leaders. */
 
 import { say } from '#say';
-import {
-  type MessageQuery,
-  MS,
-  narration,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
+import type { MessageQuery, Occasion, ProcessId, Telling } from '../../toolkit.ts';
+import { MS, narration, stateIn } from '../../toolkit.ts';
 import { ACCOUNTS, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { client } from '../algorithm/client.ts';
 import { commitTimestamp, hasPassed, waitsForCopies } from '../algorithm/commit.ts';

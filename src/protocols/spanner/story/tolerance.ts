@@ -1,8 +1,7 @@
 /** Each account’s group needs its own majority, and the commit wait covers a clock error up to ε. */
 import { say } from '#say';
-import { roundedLength } from '../../../core/base/words.ts';
-import { type Incident, isServer, majorityNeed, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type Incident, isServer, majorityNeed, reasonTable, roundedLength, type Tolerance } from '../../toolkit.ts';
 import { accountOf, GROUPS } from '../algorithm/accounts.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { epsilonOf } from '../algorithm/options.ts';

@@ -1,22 +1,9 @@
 /** What the bank is for, and what each process waits for. */
 import { say } from '#say';
-import {
-  countMeasure,
-  harmMeasure,
-  inReach,
-  type Job,
-  operationJobs,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { tellAnswers } from '../../common/request-words.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
+import type { Job, ProcessId, RunResult, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, inReach, operationJobs, stateIn } from '../../toolkit.ts';
 import { ACCOUNTS, type Account, accountOf, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { awaitedBy, client } from '../algorithm/client.ts';
 import { hasPassed } from '../algorithm/commit.ts';

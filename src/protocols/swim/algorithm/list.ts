@@ -1,5 +1,5 @@
 /** A node's membership list: which update replaces which (§4.2), and how updates travel on the probes (§4.1). */
-import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { type Probe, type Status, type SwimEvent, send, step, type Update } from './messages.ts';
 import { SOURCE, type SwimInput } from './options.ts';
 

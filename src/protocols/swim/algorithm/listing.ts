@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaws. */
-import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../toolkit.ts';
 import { newerWins, newIncarnation, tellsRemoved, updateWins } from './list.ts';
 import { helperCount, suspicionExpires } from './member.ts';
 import { SOURCE } from './options.ts';

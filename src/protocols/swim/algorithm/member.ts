@@ -1,6 +1,7 @@
 /** SWIM's failure detector (Das, Gupta, Motivala 2002): one probe in each period, first direct and then through helpers. */
-import { andThen, cancelTimer, type ProcessId, reducer, type Scenario, startTimer } from '../../../core/sim/define.ts';
+
 import { shuffled } from '../../common/shuffled.ts';
+import { andThen, cancelTimer, type ProcessId, reducer, type Scenario, startTimer } from '../../toolkit.ts';
 import {
   announce,
   apply,

@@ -1,6 +1,5 @@
 /** The three messages of a probe, the updates that travel on them, and the steps that nodes record. */
-import { listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, listOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** The paper's name for `dead` is Confirm. */
 export type Status = 'alive' | 'suspect' | 'dead';

@@ -1,5 +1,5 @@
 /** What a scenario can choose: the timing of a probe, its helpers, and how long a suspicion lasts. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 
 export const SOURCE = 'Das, Gupta, Motivala 2002';
 

@@ -1,15 +1,6 @@
 /** What SWIM promises. Its accuracy is only probable, so no claim says that a running node is never removed. */
-import { present } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  connectedBothWays,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  situationAt,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, ProcessId } from '../../toolkit.ts';
+import { broken, connectedBothWays, PersistentMap, present, situationAt } from '../../toolkit.ts';
 import { othersWith } from '../algorithm/list.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

@@ -1,13 +1,5 @@
 /** Strong completeness. Its deadline counts a node's own periods, so that neither a pause nor a slow clock misses it. */
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type ProcessId,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, type LiveWorld, type ProcessId, undecided, upheld } from '../../toolkit.ts';
 import { entryOf } from '../algorithm/list.ts';
 import { messageOf } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

@@ -1,16 +1,6 @@
 /** SWIM may remove a living node, but only after the whole suspicion timeout, and only if no refutation is ignored. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type TraceEvent,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap, undecided, upheld } from '../../toolkit.ts';
 import { entryOf, isShutOut, othersWith } from '../algorithm/list.ts';
 import { type Change, messageOf, stepOf } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';

@@ -1,5 +1,5 @@
 /** Which nodes are really in the group, whatever the lists say. */
-import { type LiveWorld, type ProcessId, stateOf } from '../../../core/sim/define.ts';
+import { type LiveWorld, type ProcessId, stateOf } from '../../toolkit.ts';
 import { hasLeft, type Member } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
 import type { Change } from '../algorithm/messages.ts';

@@ -1,15 +1,7 @@
 /** What each node's list says about the nodes in doubt, beside the truth. */
 
-import {
-  type EventId,
-  livingStates,
-  type ProcessId,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, EventId, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, livingStates, stateOf, statesIn } from '../../toolkit.ts';
 import { entryOf, hasLeft, type Member } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
 import { payloadAt, type Status, type Update } from '../algorithm/messages.ts';

@@ -1,15 +1,8 @@
 /** Whether the lists are right at the end of a run. */
 
 import { say, type Words } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../toolkit.ts';
+import { eventsOfKind, joined, listOf, withStatus } from '../../toolkit.ts';
 import { entryOf, newerWins, newIncarnation, othersWith, updateWins } from '../algorithm/list.ts';
 import { helperCount, suspicionExpires } from '../algorithm/member.ts';
 import { stepsIn } from '../algorithm/messages.ts';

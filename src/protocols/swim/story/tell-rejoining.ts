@@ -1,6 +1,6 @@
 /** The sentences of a removed node's way back into the group. */
 import { say } from '#say';
-import { type AtStep, optionsGiven, type Telling } from '../../../core/sim/define.ts';
+import { type AtStep, optionsGiven, type Telling } from '../../toolkit.ts';
 import { newerWins, newIncarnation, tellsRemoved, updateWins } from '../algorithm/list.ts';
 import { type Change, type Comeback, lastStep } from '../algorithm/messages.ts';
 

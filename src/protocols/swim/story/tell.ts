@@ -1,19 +1,8 @@
 /** The sentence of the moment: who suspects whom, why, and what becomes of it. */
 
 import { say, type Words } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type FocusSpec,
-  type MessageQuery,
-  narration,
-  type ProcessId,
-  type Telling,
-  type Trace,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/input/partitions.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
+import type { AtStep, FocusSpec, MessageQuery, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { isInForce, listOf, narration, whyUnanswered, withStatus } from '../../toolkit.ts';
 import { newIncarnation, updateWins } from '../algorithm/list.ts';
 import { helperCount, suspicionExpires } from '../algorithm/member.ts';
 import { type Change, lastSent, lastStep, type messages, type Probe, type steps } from '../algorithm/messages.ts';

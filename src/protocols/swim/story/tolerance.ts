@@ -1,6 +1,6 @@
 /** Indirect pings get around a broken link. */
 import { say, type Words } from '#say';
-import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type Incident, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 
 type Run = Incident<typeof messages, typeof steps>;

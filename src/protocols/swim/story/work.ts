@@ -1,27 +1,21 @@
 /** SWIM is there to take each crashed node off every list, and no other node. */
 
 import { say } from '#say';
-import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EndedRun,
-  eventsOfKind,
-  harmMeasure,
-  type Job,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Trace,
-  tellObstacles,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { commonValue } from '../../common/common-value.ts';
 import { runningWork } from '../../common/upkeep.ts';
+import type { EndedRun, Job, Measure, ProcessId, Trace, Wait, Work, World } from '../../toolkit.ts';
+import {
+  countMeasure,
+  eventsOfKind,
+  harmMeasure,
+  joined,
+  listOf,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  timeMeasure,
+  withStatus,
+} from '../../toolkit.ts';
 import { entryOf, hasLeft, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';

@@ -1,6 +1,6 @@
 /** What an acknowledgement tells the sender: what has arrived, what there is room for, and what seems to be lost. */
 
-import type { ClockReading } from '../../../core/sim/define.ts';
+import type { ClockReading } from '../../toolkit.ts';
 import { deflate, endRecovery, grow, inflate, startRecovery } from './congestion.ts';
 import { rule } from './facts.ts';
 import { lengthOf, type Segment } from './segment.ts';

@@ -2,7 +2,7 @@
  * The narrowest link on the way to an end: its queue empties at its bandwidth, and a segment that finds it full is dropped.
  * It delays nothing, as a policer does, so that a round trip stays what the network's delay makes it.
  */
-import type { Micros } from '../../../core/sim/define.ts';
+import type { Micros } from '../../toolkit.ts';
 import type { Segment } from './segment.ts';
 import type { TcpContext } from './state.ts';
 

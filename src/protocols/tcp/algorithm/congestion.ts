@@ -1,5 +1,5 @@
 /** The congestion window: slow start, congestion avoidance, and what a loss does to it (RFC 5681, RFC 6582). */
-import { clamp } from '../../../core/base/geometry.ts';
+import { clamp } from '../../toolkit.ts';
 import { rule } from './facts.ts';
 import { step, type WindowReason } from './messages.ts';
 import { inFlight } from './sending.ts';

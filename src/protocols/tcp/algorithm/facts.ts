@@ -1,5 +1,5 @@
 /** The facts that the rules of all four protocols may name. */
-import { rulesOver } from '../../../core/sim/define.ts';
+import { rulesOver } from '../../toolkit.ts';
 import type { TcpContext } from './state.ts';
 
 export const rule = rulesOver(({ rules }: TcpContext) => rules, {

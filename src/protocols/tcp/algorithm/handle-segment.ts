@@ -1,6 +1,6 @@
 /** A segment arrives: the rules of RFC 9293 §3.10.7, in its order. Where it leads is the chart's. */
 
-import type { Effect } from '../../../core/sim/define.ts';
+import type { Effect } from '../../toolkit.ts';
 import { acknowledgeData } from './acknowledging.ts';
 import { passBottleneck } from './bottleneck.ts';
 import { rule } from './facts.ts';

@@ -1,6 +1,6 @@
 /** What the application does to a connection, and how one ends. */
 
-import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../../core/sim/define.ts';
+import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../toolkit.ts';
 import { collapse } from './congestion.ts';
 import { rule } from './facts.ts';
 import { step } from './messages.ts';

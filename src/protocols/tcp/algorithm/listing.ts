@@ -1,5 +1,5 @@
 /** Each of the four protocols lists the rules of its own subject, with their usual mistakes, and has its own flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { seemsLost } from './acknowledging.ts';
 import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from './congestion.ts';
 import { acknowledgesSyn, checksumMatches, resetCounts } from './handle-segment.ts';

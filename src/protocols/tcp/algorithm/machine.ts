@@ -2,8 +2,7 @@
  * One end of a connection: the states of RFC 9293, figure 5. A segment is handled once; what it has changed, such as a FIN
  * that is acknowledged now, then leads to the next state.
  */
-import { clamp } from '../../../core/base/geometry.ts';
-import { type Action, action, chart } from '../../../core/sim/define.ts';
+import { type Action, action, chart, clamp } from '../../toolkit.ts';
 import { passBottleneck } from './bottleneck.ts';
 import {
   acceptSyn,

@@ -1,13 +1,6 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type EventsOf,
-  message,
-  type ProcessId,
-  type Tone,
-  vocabularyOf,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, ProcessId, Tone, WithReading } from '../../toolkit.ts';
+import { inMs, message, vocabularyOf } from '../../toolkit.ts';
 import type { Segment } from './segment.ts';
 
 /** All have the same header. */

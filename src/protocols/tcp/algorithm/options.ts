@@ -1,5 +1,5 @@
 /** The options of a connection; durations in µs. */
-import { defineOptions, MS, type OptionsOf } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf } from '../../toolkit.ts';
 
 const MINUTE = 60_000 * MS;
 

@@ -1,6 +1,6 @@
 /** What comes in: kept in order, held where something is missing before it, and read by the application. */
 
-import { startTimer } from '../../../core/sim/define.ts';
+import { startTimer } from '../../toolkit.ts';
 import { rule } from './facts.ts';
 import { step } from './messages.ts';
 import { has, lengthOf, type Segment } from './segment.ts';

@@ -1,6 +1,6 @@
 /** What leaves an end: as much of the stream as both windows allow, sent again where it was lost, and probes of a closed window. */
 
-import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../../core/sim/define.ts';
+import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../toolkit.ts';
 import { rule } from './facts.ts';
 import { send as sendSegment, step } from './messages.ts';
 import { checksumOf, kindOf, type Segment } from './segment.ts';

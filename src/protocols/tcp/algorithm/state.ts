@@ -1,12 +1,5 @@
 /** What one end of a connection knows, and how it begins. Offsets count from the initial number: 0 is SYN, 1 the first byte. */
-import {
-  andThen,
-  drawWithin,
-  type Micros,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-} from '../../../core/sim/define.ts';
+import { andThen, drawWithin, type Micros, type ProcessId, type ProcessInput, type Reaction } from '../../toolkit.ts';
 import type { Settings } from './options.ts';
 
 /** By the names of the chart; RFC 9293 writes them in capitals. */

@@ -1,5 +1,5 @@
 /** What an application writes: letters that tell their place and their connection, so that a wrong one shows. */
-import { hash, type ProcessId } from '../../../core/sim/define.ts';
+import { hash, type ProcessId } from '../../toolkit.ts';
 
 const LETTERS = 26;
 const CAPITAL = 65;

@@ -1,7 +1,6 @@
 /** The retransmission timeout: round trips measured, smoothed and doubled in whole microseconds (RFC 6298). */
 
-import { clamp } from '../../../core/base/geometry.ts';
-import type { Micros } from '../../../core/sim/define.ts';
+import { clamp, type Micros } from '../../toolkit.ts';
 import { rule } from './facts.ts';
 import { step } from './messages.ts';
 import type { Next, TcpContext, Timing } from './state.ts';

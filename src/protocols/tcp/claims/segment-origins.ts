@@ -1,6 +1,6 @@
 /** Which connection each segment and each end belongs to, kept from the outside: no end can know it for sure. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
+import type { EventId, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../toolkit.ts';
+import { PersistentMap } from '../../toolkit.ts';
 import { stepOf } from '../algorithm/messages.ts';
 
 /** A connection as its sender numbers it, and when the segment left. */

@@ -1,5 +1,5 @@
 /** Moments worth a name. */
-import { situationAt } from '../../../core/sim/define.ts';
+import { situationAt } from '../../toolkit.ts';
 import { steps } from '../algorithm/messages.ts';
 
 export const refusedByChecksum = situationAt(steps, 'discard', {

@@ -1,19 +1,7 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
-import {
-  broken,
-  type Claim,
-  connectedBothWays,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  stateOf,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../toolkit.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { stepOf } from '../algorithm/messages.ts';
 import type { TcpContext } from '../algorithm/state.ts';

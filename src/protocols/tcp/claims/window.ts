@@ -1,5 +1,5 @@
 /** What the receive window promises: the sender never has more under way than the other end has room for. */
-import { broken, type Claim, type ProcessId, stateOf } from '../../../core/sim/define.ts';
+import { broken, type Claim, type ProcessId, stateOf } from '../../toolkit.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { messageOf, type Sent, stepOf } from '../algorithm/messages.ts';
 import { has, isIntact, type Segment } from '../algorithm/segment.ts';

@@ -1,15 +1,6 @@
 /** The saw-tooth: the congestion window grows until a segment is lost, and is halved. */
-import { lengthText } from '../../../core/base/words.ts';
-import { type RunSoFar, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
-import {
-  heightAt,
-  type Pair,
-  type Scene,
-  seriesColor,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { heightAt, lengthText, seriesColor, statesIn, tiles, timeAxis } from '../../toolkit.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import type { TcpContext } from '../algorithm/state.ts';
 import { windowHistory } from './window-history.ts';

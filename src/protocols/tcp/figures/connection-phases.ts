@@ -1,9 +1,18 @@
 /** A band for each kind of segment, with its numbers, and the states of RFC 9293 on the lanes. */
 
-import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
-import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
-import { fateOf } from '../../../story/find-messages.ts';
+import type {
+  Badge,
+  Phase,
+  PhaseReader,
+  RunSoFar,
+  Scenario,
+  Scene,
+  Send,
+  Trace,
+  TraceEvent,
+  World,
+} from '../../toolkit.ts';
+import { fateOf, faultsOnSend } from '../../toolkit.ts';
 import { messageOf, stepOf, stepsIn } from '../algorithm/messages.ts';
 import { has } from '../algorithm/segment.ts';
 import { isOfOldConnection } from '../story/segment-focus.ts';

@@ -1,14 +1,20 @@
 /** Both ends on the picture of RFC 9293, figure 5: where they are, and which way they came. */
 
-import { boxAt, clamp, type Point, padded } from '../../../core/base/geometry.ts';
-import type { ProcessId, Trace } from '../../../core/sim/define.ts';
-import { statechartOf } from '../../../core/sim/statechart/statechart.ts';
-import { type Block, type Diagram, type DiagramView, paragraph } from '../../../draw/diagram/diagram.ts';
-import { drawArrow } from '../../../draw/scene/elements/arrow.ts';
-import { FAULT_WORDS } from '../../../draw/scene/input/content.ts';
-import { rect, type Shape, text } from '../../../draw/shapes.ts';
-import { FONTS, fitted } from '../../../draw/text.ts';
-import { nameOf } from '../../../story/names.ts';
+import type { Block, Diagram, DiagramView, Point, ProcessId, Shape, Trace } from '../../toolkit.ts';
+import {
+  boxAt,
+  clamp,
+  drawArrow,
+  FAULT_WORDS,
+  FONTS,
+  fitted,
+  nameOf,
+  padded,
+  paragraph,
+  rect,
+  statechartOf,
+  text,
+} from '../../toolkit.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { STATES, type StateName } from '../algorithm/state.ts';

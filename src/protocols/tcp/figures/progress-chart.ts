@@ -1,14 +1,6 @@
 /** The bytes that each application has read, over time: the slope is the throughput. */
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import type { RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  type Scene,
-  seriesColor,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { count, inMs, joined, seriesColor, tiles, timeAxis } from '../../toolkit.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { type Course, coursesOf } from './congestion-chart.ts';
 

@@ -1,5 +1,5 @@
 /** Segments in the numbers of the cards: bytes count from 1, not from the connection's random initial number. */
-import type { EventId, RunSoFar } from '../../../core/sim/define.ts';
+import type { EventId, RunSoFar } from '../../toolkit.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import { options } from '../algorithm/options.ts';
 import { isIntact } from '../algorithm/segment.ts';

@@ -1,17 +1,6 @@
 /** The stream as segments at both ends, under each other, with a frame for the window that slides along them. */
-import { clamp } from '../../../core/base/geometry.ts';
-import { count } from '../../../core/base/words.ts';
-import type { Span } from '../../../core/scene/scene.ts';
-import {
-  type ProtocolSpec,
-  type RunSoFar,
-  stateIn,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { MAX_CELLS } from '../../../draw/scene/limits.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProtocolSpec, Row, RunSoFar, Scene, Span, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clamp, count, MAX_CELLS, stateIn, stateOf } from '../../toolkit.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { retransmits } from '../algorithm/sending.ts';

@@ -1,5 +1,5 @@
 /** The congestion window of one sender over a run: how it grows, and where a loss cuts it. */
-import { eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../../../core/sim/define.ts';
+import { eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export interface WindowAt {

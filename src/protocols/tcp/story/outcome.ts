@@ -1,19 +1,8 @@
 /** How a run ends, for the streams, for the connections, and for the congestion window. */
 
 import { say, type Words } from '#say';
-import { count, inMs, joined, listOf, separated } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, TrueTime, World } from '../../toolkit.ts';
+import { count, eventsOfKind, inMs, joined, listOf, separated, statesIn } from '../../toolkit.ts';
 import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';

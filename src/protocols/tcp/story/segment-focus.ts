@@ -1,6 +1,6 @@
 /** Finds the segments that a sentence speaks of. */
-import type { EventId, MessageQuery, ProcessId, Trace } from '../../../core/sim/define.ts';
-import { fateOf, findMessages, triggeringMessage } from '../../../story/find-messages.ts';
+import type { EventId, MessageQuery, ProcessId, Trace } from '../../toolkit.ts';
+import { fateOf, findMessages, triggeringMessage } from '../../toolkit.ts';
 import { lastReceived, messageAt, stepsIn } from '../algorithm/messages.ts';
 import type { Segment } from '../algorithm/segment.ts';
 import type { TcpContext } from '../algorithm/state.ts';

@@ -1,8 +1,7 @@
 /** Tells how the congestion window grows and why it is cut. */
 
 import { say } from '#say';
-import { inMs } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { type AtStep, inMs, narration, type Telling } from '../../toolkit.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
 import type { Delivered, messages, Resized, steps } from '../algorithm/messages.ts';

@@ -1,19 +1,9 @@
 /** The sentences of opening and closing a connection. */
 
 import { say } from '#say';
-import { inMs, joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { triggeringMessage } from '../../../story/find-messages.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { hasSince, isCausedByTimer } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, Occasion, ProcessId, Telling, Trace } from '../../toolkit.ts';
+import { inMs, joined, narration, triggeringMessage, whyUnanswered } from '../../toolkit.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
 import { timeWait } from '../algorithm/lifecycle.ts';
 import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';

@@ -1,10 +1,8 @@
 /** Losses and broken connections, which the four protocols tell alike. */
 
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
-import { triggeringMessage } from '../../../story/find-messages.ts';
 import { hasSince } from '../../common/recent-history.ts';
+import { type AtEvent, type AtStep, count, type Telling, triggeringMessage } from '../../toolkit.ts';
 import { acknowledgesSyn, resetCounts } from '../algorithm/handle-segment.ts';
 import { quietTime } from '../algorithm/lifecycle.ts';
 import { bytes, messageAt, stepsIn } from '../algorithm/messages.ts';

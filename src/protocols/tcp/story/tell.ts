@@ -1,16 +1,8 @@
 /** The moments of reliability and flow control: what an end has just learnt, and what it does about it. */
 
 import { say } from '#say';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type AtArrival,
-  type AtStep,
-  narration,
-  type Occasion,
-  stateIn,
-  type Telling,
-} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import { type AtArrival, type AtStep, inMs, narration, type Occasion, stateIn, type Telling } from '../../toolkit.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { checksumMatches } from '../algorithm/handle-segment.ts';
 import { tcpProcess } from '../algorithm/machine.ts';

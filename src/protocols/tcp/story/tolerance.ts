@@ -1,4 +1,4 @@
-import { eventsOfKind, type Incident, reasonTable, type Tolerance, timersOnly } from '../../../core/sim/define.ts';
+import { eventsOfKind, type Incident, reasonTable, type Tolerance, timersOnly } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 
 type Run = Incident<typeof messages, typeof steps>;

@@ -1,25 +1,18 @@
 /** What a connection is for: every stream is read to its end, and both ends close. */
 
 import { say, type Words } from '#say';
-import { joined, kebabCase, listOf } from '../../../core/base/words.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Tally, Trace, TrueTime, Wait, Work, World } from '../../toolkit.ts';
 import {
   countMeasure,
   eventsOfKind,
   harmMeasure,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
+  joined,
+  kebabCase,
+  listOf,
   stateIn,
   statesIn,
-  type Tally,
-  type Trace,
-  type TrueTime,
   timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { opensAgain } from '../algorithm/lifecycle.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';

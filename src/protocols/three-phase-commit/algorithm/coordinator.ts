@@ -1,8 +1,7 @@
 /** The coordinator: it collects the votes, tells everybody that all were yes, and commits only after their acks. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { NO_REQUESTS } from '../../common/request-queue.ts';
+import { chart, PersistentMap, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import {
   allYes,
   countVote,

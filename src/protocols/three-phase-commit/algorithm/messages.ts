@@ -1,5 +1,5 @@
 /** The messages of two-phase commit, the round between vote and decision, and the termination protocol. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import { messages as twoPhaseMessages, steps as twoPhaseSteps } from '../../two-phase-commit/shared.ts';
 
 export type Transaction = { readonly txn: number };

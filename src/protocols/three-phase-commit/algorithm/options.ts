@@ -1,5 +1,5 @@
 /** What a scenario can choose: votes, timeouts, and rules to leave out. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../toolkit.ts';
 import { isCoordinator, options as twoPhaseOptions } from '../../two-phase-commit/shared.ts';
 
 export const BOOK = 'Bernstein, Hadzilacos, Goodman 1987';

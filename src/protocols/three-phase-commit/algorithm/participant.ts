@@ -1,6 +1,5 @@
 /** A participant: between its yes and the commit it precommits, so the others can finish without the coordinator. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { chart, type Reaction } from '../../../core/sim/define.ts';
+import { chart, PersistentMap, type Reaction } from '../../toolkit.ts';
 import {
   answerInquiry,
   canPrepare,

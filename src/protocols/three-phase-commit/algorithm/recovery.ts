@@ -3,7 +3,7 @@
  * asks them for the outcome. If every process, the coordinator too, is in that state, nobody has committed or ever will,
  * so it aborts. That is why a precommit need not be on stable storage.
  */
-import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { type Of, send } from './messages.ts';
 import { BOOK } from './options.ts';
 

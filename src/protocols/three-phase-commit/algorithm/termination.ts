@@ -2,7 +2,7 @@
  * The termination protocol (Bernstein, Hadzilacos, Goodman 1987, §7.5). All processes stand in one line, the coordinator
  * first. When a coordinator is silent, the next in line collects the states of those behind it and finishes for them.
  */
-import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { type Database, end, type Resolution } from '../../two-phase-commit/shared.ts';
 import { type Of, type Progress, send, step } from './messages.ts';
 import { BOOK } from './options.ts';

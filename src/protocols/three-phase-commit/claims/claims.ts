@@ -1,18 +1,6 @@
 /** What three-phase commit promises, and on which premise: a timeout means a crash. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
-  type Snapshot,
-  type Step,
-  situationAt,
-  stateOf,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, LiveWorld, ProcessId, Situation, Snapshot, Step } from '../../toolkit.ts';
+import { broken, PersistentMap, situationAt, stateOf, undecided, upheld } from '../../toolkit.ts';
 import { atomicity as sameDecision } from '../../two-phase-commit/shared.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { steps } from '../algorithm/messages.ts';

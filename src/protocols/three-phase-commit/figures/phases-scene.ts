@@ -1,7 +1,6 @@
 /** The bands of two-phase commit, with the precommit phase between them, and the takeover by a database. */
 
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../../core/sim/define.ts';
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
+import type { Badge, Phase, PhaseReader, RunSoFar, Scenario, Scene, Send, TraceEvent, World } from '../../toolkit.ts';
 import { commitBands, isCoordinator } from '../../two-phase-commit/shared.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { scene } from './scene.ts';

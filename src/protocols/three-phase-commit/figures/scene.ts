@@ -1,7 +1,7 @@
 /** The coordinator above its databases: how far each has come, who leads now, and who has decided what. */
 
-import { type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, stateOf } from '../../toolkit.ts';
 import {
   isCoordinator,
   latestTransaction,

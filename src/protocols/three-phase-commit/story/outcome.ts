@@ -1,6 +1,6 @@
 /** As in two-phase commit, but the databases may have decided without the coordinator. */
 import { say } from '#say';
-import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../toolkit.ts';
 import { databasesText, endings, isCoordinator, outcomeWith } from '../../two-phase-commit/shared.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,22 +1,19 @@
 /** The sentence of the moment: which phase begins, who takes over, and why it decides as it does. */
 
 import { say } from '#say';
-import {
-  type AtEvent,
-  type AtStep,
-  eventsOfKind,
-  type FoundStep,
-  inReach,
-  narration,
-  type Occasion,
-  stateIn,
-  statesIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { whySilent, whyUnanswered } from '../../../story/why/holdup.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtEvent, AtStep, FoundStep, Occasion, Telling } from '../../toolkit.ts';
+import {
+  eventsOfKind,
+  inReach,
+  narration,
+  stateIn,
+  statesIn,
+  whySilent,
+  whyUnanswered,
+  withStatus,
+} from '../../toolkit.ts';
 import {
   about,
   type Cause,

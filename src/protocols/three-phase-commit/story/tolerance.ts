@@ -1,6 +1,6 @@
 /** A database can take the place of the coordinator. */
 import { say } from '#say';
-import type { Tolerance } from '../../../core/sim/define.ts';
+import type { Tolerance } from '../../toolkit.ts';
 import { commitReasons, isCoordinator } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 

@@ -1,14 +1,6 @@
 /** What three-phase commit is for, and what each process waits for. */
 import { say } from '#say';
-import {
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type ProcessId, type RunSoFar, stateIn, statesIn, type Wait, type Work, type World } from '../../toolkit.ts';
 import {
   databasesText,
   endings,

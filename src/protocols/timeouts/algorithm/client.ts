@@ -2,20 +2,8 @@
  * The client: one request at a time, and a timeout. When it runs out the request may have been lost, the server may have
  * crashed, be slow or have answered in vain: the client cannot tell which (Kleppmann 2017, ch. 8, figure 8-1).
  */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  chart,
-  invoke,
-  type Micros,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Micros, OperationInput, ProcessId, Reaction } from '../../toolkit.ts';
+import { cancelTimer, chart, invoke, present, Queue, respond, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** A request and its reply: all that client and server ever see of each other. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 import * as strings from '../strings.ts';
 
 /** `request` counts the operations of one client from 1. */

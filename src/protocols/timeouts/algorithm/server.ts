@@ -1,6 +1,5 @@
 /** The server: values by key on its disk, and a time that each request takes it. */
-import { Queue } from '../../../core/base/queue.ts';
-import { chart, drawWithin, type Micros, type Range, type Reaction } from '../../../core/sim/define.ts';
+import { chart, drawWithin, type Micros, Queue, type Range, type Reaction } from '../../toolkit.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 

@@ -1,20 +1,7 @@
 /** What a client with a timeout may claim, and what it must notice. */
 import { bilingual } from '#language';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  broken,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type Monitor,
-  type ProcessId,
-  type Step,
-  situationAt,
-  stateOf,
-  type TrueTime,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TrueTime } from '../../toolkit.ts';
+import { broken, inMs, PersistentMap, situationAt, stateOf, upheld } from '../../toolkit.ts';
 import { client as machine } from '../algorithm/client.ts';
 import { messageOf, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,17 +1,17 @@
 /** For each possible timeout: how many replies so far would have come too late, and how late a crash would be noticed. */
-import { inMs } from '../../../core/base/words.ts';
-import { answeredAfter, scanRoundTrips, timeoutChoices } from '../../../core/check/detection/round-trips.ts';
-import { MS, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import type { Pair, RunSoFar, Scene, World, XyChart, XyElement } from '../../toolkit.ts';
 import {
-  type Pair,
+  answeredAfter,
+  inMs,
+  MS,
   pageAt,
-  type Scene,
+  scanRoundTrips,
   scanSince,
+  statesIn,
   tiles,
   timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+  timeoutChoices,
+} from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import * as strings from '../strings.ts';
 

@@ -1,16 +1,6 @@
 /** Each client above its server: all that the client knows, and what really happened to its request. */
-import { msText } from '../../../core/base/words.ts';
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import { fateOf } from '../../../story/find-messages.ts';
+import type { Card, EventId, ProcessId, ProcessState, RunSoFar, Scene, Trace, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, fateOf, msText, stateOf } from '../../toolkit.ts';
 import { type Client, client, givesUp } from '../algorithm/client.ts';
 import { lastSent, type Report, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

@@ -1,4 +1,4 @@
-import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../toolkit.ts';
 import { lastSent } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { riskIn, tellAllAnswered, timeoutsIn, waitsFor } from './work.ts';

@@ -1,7 +1,7 @@
 /** Tells what a client knows after its timeout, and what the server has done. */
-import { msText } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
+
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
+import { type AtEvent, type AtStep, msText, narration, stateIn, type Telling } from '../../toolkit.ts';
 import { client, replyCounts, reportedOutcome } from '../algorithm/client.ts';
 import { type Applied, type messages, payloadAt, type Report, type steps, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,6 +1,5 @@
 /** Which delays a timeout allows. */
-import { msText } from '../../../core/base/words.ts';
-import { type Fault, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { type Fault, msText, reasonTable, type Tolerance } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { timeoutIn } from './work.ts';

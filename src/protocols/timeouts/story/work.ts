@@ -1,25 +1,28 @@
 /** The requests of a run: which were answered, which timed out, and which of those were executed. */
-import { joined, msText } from '../../../core/base/words.ts';
+import type {
+  Job,
+  Measure,
+  ProcessId,
+  Risk,
+  RunSoFar,
+  Scenario,
+  Tally,
+  Trace,
+  Wait,
+  Work,
+  World,
+} from '../../toolkit.ts';
 import {
   countMeasure,
   eventsOfKind,
   harmMeasure,
   isOriginal,
-  type Job,
-  type Measure,
+  joined,
+  msText,
   operationJobs,
-  type ProcessId,
-  type Risk,
-  type RunSoFar,
-  type Scenario,
   stateIn,
   statesIn,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+} from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';

@@ -1,6 +1,5 @@
 /** A server whose background jobs leave garbage. It answers at once, except during a pause that collects the garbage. */
-import { chartExtension } from '../../../core/sim/define/chart.ts';
-import { MS, type Reaction, type RuleChanges, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { chartExtension, MS, type Reaction, type RuleChanges, rulesOver, startTimer } from '../../toolkit.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 
 /** These costs are ours. The fixed part of a pause is why many short pauses cost more than one long pause. */

@@ -1,7 +1,6 @@
 /** A request with its number, and the reply to it. */
 
-import { count, inMs } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { count, type EventsOf, inMs, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 type Numbered = { readonly request: number };
 type About = Numbered & { readonly process: ProcessId };

@@ -1,4 +1,4 @@
-import { defineOptions, MS, type Scenario } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type Scenario } from '../../toolkit.ts';
 
 export const options = defineOptions({
   interval: {

@@ -1,14 +1,6 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
-import { msText } from '../../../core/base/words.ts';
-import {
-  chart,
-  kind,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  rulesOver,
-} from '../../../core/sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../toolkit.ts';
+import { chart, kind, msText, rulesOver } from '../../toolkit.ts';
 import { type Collector, collector } from './collector.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 import type { options } from './options.ts';

@@ -1,13 +1,6 @@
 /** A suspicion is false where the suspected process was up all the while. Whether that may happen depends on the timing model. */
-import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type Situation,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, Situation, TraceEvent } from '../../toolkit.ts';
+import { boundedFrom, broken } from '../../toolkit.ts';
 import { stepOf } from '../algorithm/messages.ts';
 import { hasCollector } from '../algorithm/options.ts';
 

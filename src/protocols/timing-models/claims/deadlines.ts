@@ -1,6 +1,5 @@
 /** A missed deadline is the collector's fault if a pause that needs more than r has kept the request for more than r. */
-import { inMs } from '../../../core/base/words.ts';
-import { broken, type Claim, type EventId, type TraceEvent, type TrueTime } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, inMs, type TraceEvent, type TrueTime } from '../../toolkit.ts';
 import { pauseFor } from '../algorithm/collector.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { hasCollector } from '../algorithm/options.ts';

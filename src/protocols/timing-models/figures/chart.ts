@@ -1,15 +1,6 @@
 /** Each request as a stem that grows until its reply comes, against the timeout 2d + r. */
-import { inMs, joined, lengthText } from '../../../core/base/words.ts';
-import { type RunSoFar, type Scenario, stateIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  pageAt,
-  type Scene,
-  scanSince,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, RunSoFar, Scenario, Scene, World, XyElement } from '../../toolkit.ts';
+import { inMs, joined, lengthText, pageAt, scanSince, stateIn, tiles, timeAxis } from '../../toolkit.ts';
 import { hasCollector } from '../algorithm/options.ts';
 import { timingProcess } from '../algorithm/process.ts';
 import { jobsChart } from './jobs-chart.ts';

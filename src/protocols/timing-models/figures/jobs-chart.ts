@@ -1,7 +1,6 @@
 /** The server's throughput: a curve of finished jobs, which is flat during each pause. */
-import { count } from '../../../core/base/words.ts';
-import type { EventId, RunSoFar, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { type Pair, scanSince, timeAxis, type XyChart } from '../../../draw/scene/xy-chart/parts.ts';
+import type { EventId, Pair, RunSoFar, Scan, Trace, TrueTime, XyChart } from '../../toolkit.ts';
+import { count, scanSince, timeAxis } from '../../toolkit.ts';
 import { JOB_TIME } from '../algorithm/collector.ts';
 import { stepAt } from '../algorithm/messages.ts';
 

@@ -1,15 +1,6 @@
 /** One request and its reply, against the timeout. */
-import { inMs } from '../../../core/base/words.ts';
-import type { ProcessId, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import {
-  messageElements,
-  outagesOf,
-  type Scene,
-  scanSince,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { ProcessId, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import { inMs, messageElements, outagesOf, scanSince, tiles, timeAxis } from '../../toolkit.ts';
 import { lastSent, payloadAt } from '../algorithm/messages.ts';
 import { boundsNote, SPAN } from './chart.ts';
 import { limitsIn, type RoundTrip, scanRoundTrips } from './round-trips.ts';

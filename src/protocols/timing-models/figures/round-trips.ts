@@ -1,7 +1,6 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
 
-import { type EventId, type Scan, statesIn, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { isDown } from '../../../draw/scene/xy-chart/parts.ts';
+import { type EventId, isDown, type Scan, statesIn, type Trace, type TrueTime, type World } from '../../toolkit.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
 import { timeoutLength, timeoutOf, timingProcess } from '../algorithm/process.ts';
 

@@ -1,17 +1,8 @@
 /** What the timeouts of the run have proved. */
 import { say, type Words } from '#say';
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import {
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  type Scenario,
-  type TrueTime,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { outagesOf } from '../../../draw/scene/xy-chart/parts.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import type { OutcomeTelling, Risk, RunSoFar, Scenario, TrueTime, World } from '../../toolkit.ts';
+import { count, inMs, joined, outagesOf, withStatus } from '../../toolkit.ts';
 import { lastStep } from '../algorithm/messages.ts';
 import { hasCollector } from '../algorithm/options.ts';
 import { replyCounts, timeoutLength } from '../algorithm/process.ts';

@@ -1,15 +1,7 @@
 /** The results of a run with a collector: deadlines and throughput, both counted in the trace. */
 import { say } from '#say';
-import { count, inMs } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  harmMeasure,
-  type Measure,
-  type OutcomeTelling,
-  type RunSoFar,
-  type World,
-} from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
+import type { Measure, OutcomeTelling, RunSoFar, World } from '../../toolkit.ts';
+import { count, countMeasure, harmMeasure, inMs, scanSince } from '../../toolkit.ts';
 import { hasCollector } from '../algorithm/options.ts';
 import { limitsIn, scanRoundTrips } from '../figures/round-trips.ts';
 

@@ -1,9 +1,7 @@
 /** Tells how long the client waits, when it suspects the server, and whether it is right. */
 import { say, uncoloured } from '#say';
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
+import { type AtStep, count, inMs, joined, narration, type Telling, whyUnanswered } from '../../toolkit.ts';
 import { collectsEarly } from '../algorithm/collector.ts';
 import { lastStep, type messages, type Pause, type Suspicion, type steps } from '../algorithm/messages.ts';
 import { replyCounts, timeoutLength } from '../algorithm/process.ts';

@@ -1,6 +1,5 @@
-import { inMs } from '../../../core/base/words.ts';
-import { type Incident, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { opinionsOf, silenceOf } from '../../common/detection.ts';
+import { type Incident, inMs, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { limitsIn } from '../figures/round-trips.ts';
 
 const silenceIn = (run: Incident) => silenceOf(run, limitsIn(run.world).timeout + 1);

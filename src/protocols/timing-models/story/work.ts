@@ -1,6 +1,6 @@
 import { say } from '#say';
-import { type ProcessId, stateIn, type Wait, type World } from '../../../core/sim/define.ts';
 import { waitForSuspects } from '../../common/detection.ts';
+import { type ProcessId, stateIn, type Wait, type World } from '../../toolkit.ts';
 import { timingProcess } from '../algorithm/process.ts';
 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {

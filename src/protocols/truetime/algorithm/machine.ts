@@ -1,6 +1,6 @@
 /** A server is ready, or it waits for a timestamp to pass. */
 
-import { chart, startTimer, type WithReading } from '../../../core/sim/define.ts';
+import { chart, startTimer, type WithReading } from '../../toolkit.ts';
 import type { ServerEvent } from './messages.ts';
 import { offsetCheck } from './offset-check.ts';
 import {

@@ -1,16 +1,7 @@
 /** What clients and servers say to each other, and the interval that a clock of TrueTime gives. */
 
-import { present } from '../../../core/base/assert.ts';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type EventsOf,
-  message,
-  type OperationKind,
-  operationText,
-  type ProcessId,
-  vocabularyOf,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../toolkit.ts';
+import { inMs, message, operationText, present, vocabularyOf } from '../../toolkit.ts';
 
 export type Request = {
   readonly request: number;

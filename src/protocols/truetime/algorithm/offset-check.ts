@@ -1,14 +1,8 @@
 /** A server measures its clock against the others, and stops if it has strayed (CockroachDB, pkg/rpc/clock_offset.go). */
-import { chartExtension } from '../../../core/sim/define/chart.ts';
-import {
-  cancelTimer,
-  type Micros,
-  type Reaction,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+
 import { NO_REQUESTS } from '../../common/request-queue.ts';
+import type { Micros, Reaction, WithReading } from '../../toolkit.ts';
+import { cancelTimer, chartExtension, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Of, type ServerEvent, send, step } from './messages.ts';
 import type { TruetimeOptions } from './options.ts';
 import type { ServerState } from './state.ts';

@@ -1,17 +1,8 @@
 /** One server: it gives each write a timestamp, and tells nobody of it before that time has surely passed. */
 
-import { capped } from '../../../core/base/overflow.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-  type RuleChanges,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
 import { NO_REQUESTS, type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
+import type { ProcessId, ProcessInput, Reaction, RuleChanges, WithReading } from '../../toolkit.ts';
+import { capped, PersistentMap, rulesOver, startTimer } from '../../toolkit.ts';
 import { intervalAt, type Of, type Offset, type Request, type Stamped, send, step } from './messages.ts';
 import type { TruetimeOptions } from './options.ts';
 

@@ -1,14 +1,6 @@
 /** External consistency, and the condition on clocks that it rests on. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type LiveWorld,
-  type Situation,
-  type Step,
-  type TraceEvent,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, LiveWorld, Situation, Step, TraceEvent } from '../../toolkit.ts';
+import { broken, PersistentMap } from '../../toolkit.ts';
 import { detailOf, type Interval, type Stamped, type steps } from '../algorithm/messages.ts';
 
 interface Commit {

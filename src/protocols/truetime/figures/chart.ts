@@ -1,8 +1,7 @@
 /** Two writes on an axis of true time: what the server's clock said, the timestamp, and the wait until it has passed. */
 
-import { eventsOfKind, type RunSoFar, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { signed } from '../../../draw/scene/clocks/clock-track.ts';
-import { messageElements, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { RunSoFar, Scene, Trace, TrueTime, World, XyElement } from '../../toolkit.ts';
+import { eventsOfKind, messageElements, signed, tiles, timeAxis } from '../../toolkit.ts';
 import { ownerOf, stepsIn } from '../algorithm/messages.ts';
 import { stoppedIn } from '../story/stops.ts';
 import { latestWrites, misordered, missesTrueTime, type Write, wholeMs } from '../story/writes.ts';

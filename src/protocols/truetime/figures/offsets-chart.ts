@@ -1,10 +1,7 @@
 /** Each clock's error over time, with the writes that it has stamped, and the check that stops its server. */
 
-import { inMs } from '../../../core/base/words.ts';
-import { operationText, type ProcessId, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import { type CoursePoint, pointAt } from '../../../draw/scene/clocks/course.ts';
-import { clocksScene } from '../../../draw/scene/clocks/scene.ts';
-import { type Pair, type Scene, scanSince, tiles, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
+import type { CoursePoint, Pair, ProcessId, RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { clocksScene, inMs, operationText, pointAt, scanSince, statesIn, tiles } from '../../toolkit.ts';
 import { truetimeServer } from '../algorithm/machine.ts';
 import { lastSent, stepsIn } from '../algorithm/messages.ts';
 import { offsetLimit } from '../algorithm/offset-check.ts';

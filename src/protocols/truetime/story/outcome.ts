@@ -1,8 +1,7 @@
 /** Whether the timestamps of the last two writes have their real order, and why. */
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, Risk, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { listOf, type OutcomeTelling, type Risk, type RunSoFar, type World } from '../../toolkit.ts';
 import { hasPassed, newTimestamp } from '../algorithm/state.ts';
 import { stoppedIn } from './stops.ts';
 import { ofThroughput, tellWrongClock, wrongOrder } from './tell.ts';

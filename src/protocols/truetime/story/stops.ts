@@ -1,15 +1,7 @@
 /** The servers that a check of their clock has stopped, and why. */
 import { say } from '#say';
-import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  inReach,
-  type Occasion,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { AtStep, Occasion, ProcessId, Telling, World } from '../../toolkit.ts';
+import { count, inMs, inReach, joined, listOf, stateIn } from '../../toolkit.ts';
 import { truetimeServer } from '../algorithm/machine.ts';
 import type { Stop } from '../algorithm/messages.ts';
 import { isTooFar, mustStop, offsetLimit } from '../algorithm/offset-check.ts';

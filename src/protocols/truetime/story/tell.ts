@@ -1,9 +1,8 @@
 /** Tells which timestamp a write gets, how long it waits, and whether timestamps have the order of the writes. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { type AtStep, narration, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
+import { type AtStep, joined, narration, type Occasion, stateIn, type Telling } from '../../toolkit.ts';
 import { truetimeServer } from '../algorithm/machine.ts';
 import { lastStep, type messages, type Stamped, type steps } from '../algorithm/messages.ts';
 import { hasPassed, newTimestamp } from '../algorithm/state.ts';

@@ -1,5 +1,5 @@
-import { type Incident, isServer, reasonTable, type Tolerance } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { type Incident, isServer, reasonTable, type Tolerance } from '../../toolkit.ts';
 import { type messages, ownerOf, type steps } from '../algorithm/messages.ts';
 
 type Run = Incident<typeof messages, typeof steps>;

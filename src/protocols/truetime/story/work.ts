@@ -1,22 +1,10 @@
 /** What a fault changes for the clients’ writes, and what they wait for. */
 
 import { say } from '#say';
-import { meanOf } from '../../../core/base/mean.ts';
-import { roundedLength } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  harmMeasure,
-  inReach,
-  type ProcessId,
-  type RunResult,
-  type RunSoFar,
-  stateIn,
-  timeMeasure,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
 import { diskMeasure } from '../../common/request-words.ts';
 import { currentOperation } from '../../common/retries.ts';
+import type { ProcessId, RunResult, RunSoFar, Wait, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, inReach, meanOf, roundedLength, stateIn, timeMeasure } from '../../toolkit.ts';
 import { truetimeServer } from '../algorithm/machine.ts';
 import { lastStep, ownerOf } from '../algorithm/messages.ts';
 import { hasPassed } from '../algorithm/state.ts';

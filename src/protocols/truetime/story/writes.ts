@@ -1,7 +1,6 @@
 /** The writes of a run with their timestamps, read off its trace. */
 
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
+import { type EventId, type ProcessId, type Scan, scanSince, type Trace, type TrueTime } from '../../toolkit.ts';
 import { messageAt, type Stamped, stepAt, stepsIn } from '../algorithm/messages.ts';
 
 export interface Write extends Stamped {

@@ -1,6 +1,5 @@
 /** Who takes part: one coordinator, its databases, and clients. Three-phase commit has the same. */
-import { present } from '../../../core/base/assert.ts';
-import { type Cast, retryingClient } from '../../../core/sim/define.ts';
+import { type Cast, present, retryingClient } from '../../toolkit.ts';
 import { type messages, send } from './messages.ts';
 import { isCoordinator } from './options.ts';
 

@@ -3,8 +3,8 @@
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
 
-import { cancelTimer, chart, type ProcessId, type Reaction, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { NO_REQUESTS } from '../../common/request-queue.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, rulesOver, startTimer } from '../../toolkit.ts';
 import { type CommitEvent, isResolution, type Of, type Resolution, send, step } from './messages.ts';
 import { BOOK, type CommitInput, PRESUMED_ABORT, type Settings } from './options.ts';
 import { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from './voting.ts';

@@ -1,6 +1,5 @@
 /** What a participant stores, and its rules for voting and ending. Three-phase commit shares them. */
-import type { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type PersistentMap, type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { isResolution, type Of, type Resolution, send, step, type Write } from './messages.ts';
 import { BOOK } from './options.ts';
 

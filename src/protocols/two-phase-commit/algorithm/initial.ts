@@ -1,10 +1,6 @@
 /** A start in the middle of one transaction: `initial S1 prepared=true`, `initial S2 decision=commit`. */
-import { own } from '../../../core/base/own.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { FieldReader } from '../../../core/sim/define/initial.ts';
-import type { StateAccessors } from '../../../core/sim/define/kind.ts';
-import { type Json, type ProcessId, readFields, type Scenario } from '../../../core/sim/define.ts';
+import type { FieldReader, Json, ProcessId, Result, Scenario, StateAccessors } from '../../toolkit.ts';
+import { fail, ok, own, PersistentMap, readFields } from '../../toolkit.ts';
 import type { Coordinator } from './coordinator.ts';
 import { type Database, databaseFields } from './database.ts';
 import type { Resolution, Write } from './messages.ts';

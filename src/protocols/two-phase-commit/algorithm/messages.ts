@@ -1,5 +1,5 @@
 /** What coordinator and participants say to each other (Gray 1978, §5.8.3; presumed abort: Mohan, Lindsay, Obermarck 1986, §3). */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 export type Resolution = 'commit' | 'abort';
 /** `txn` counts the coordinator's transactions. */

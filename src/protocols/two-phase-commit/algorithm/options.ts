@@ -1,12 +1,5 @@
 /** What a scenario can choose: options, rules to leave out, and who coordinates. */
-import {
-  CLIENT_OPTIONS,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../toolkit.ts';
 
 export const BOOK = 'Bernstein, Hadzilacos, Goodman 1987, §7.4';
 export const PRESUMED_ABORT = 'Mohan, Lindsay, Obermarck 1986, §3';

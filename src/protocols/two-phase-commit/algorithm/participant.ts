@@ -2,8 +2,7 @@
  * A participant: once it has voted yes it may neither commit nor abort by itself. It is in doubt, and its data stay
  * locked, until somebody who knows tells it how the transaction ended.
  */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { chart, PersistentMap, type ProcessId, type Reaction, rulesOver } from '../../toolkit.ts';
 import { answerInquiry, canPrepare, end, type NamedDatabase, voteAgain, voteNo, voteYes } from './database.ts';
 import { type CommitEvent, isResolution, type Of, send } from './messages.ts';
 import { BOOK, type CommitInput, isCoordinator, type Settings } from './options.ts';

@@ -1,7 +1,7 @@
 /** The coordinator's first phase: it takes requests in turn, and collects the votes. Three-phase commit shares it. */
 
-import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 import { type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
+import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../toolkit.ts';
 import { type Of, type Reply, type Request, send, step, type Write } from './messages.ts';
 import { BOOK } from './options.ts';
 

@@ -1,19 +1,7 @@
 /** What atomic commitment promises (Bernstein, Hadzilacos, Goodman 1987, §7.3: AC1 to AC5), and moments worth a name. */
 
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  allConnected,
-  broken,
-  type Claim,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type Situation,
-  type Step,
-  stateOf,
-  type TrueTime,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, Situation, Step, TrueTime } from '../../toolkit.ts';
+import { allConnected, broken, PersistentMap, stateOf, upheld } from '../../toolkit.ts';
 import { EARLIER_WRITE, earlyCommitAtStart, progressAtStart, splitAtStart } from '../algorithm/initial.ts';
 import type { Resolution, steps } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';

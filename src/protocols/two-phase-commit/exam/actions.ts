@@ -1,10 +1,7 @@
 /** The steps of two-phase commit in an exam. Their weights keep some participants in doubt for long. */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { ExamAction, TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
 import { restartAction } from '../../common/exam-actions.ts';
+import { type ExamAction, type HeldRun, listOf, type ProcessId, type TakenStep, type Waiting } from '../../toolkit.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { participant } from '../algorithm/participant.ts';
 import { COORDINATOR, isInquiry, PARTICIPANTS, statusOf, transactionsIn } from './state.ts';

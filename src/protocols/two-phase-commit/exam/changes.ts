@@ -1,6 +1,6 @@
 /** Changes of two-phase commit that somebody might propose. */
 
-import { type ExamChange, exam } from '../../../core/questions/exam.ts';
+import { type ExamChange, exam } from '../../toolkit.ts';
 import { model, PEER_RULES } from './model.ts';
 import type { CommitState } from './state.ts';
 

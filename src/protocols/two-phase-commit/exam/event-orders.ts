@@ -1,10 +1,7 @@
 /** Can these events occur in this order? A no needs an inference about events that are not shown. */
 
-import { listOf } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { type ExamAction, exam, type TakenStep, type ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { RandomSource } from '../../../core/sim/random-source.ts';
+import type { ExamAction, HeldRun, ProcessId, RandomSource, TakenStep, ViolatedClaim } from '../../toolkit.ts';
+import { exam, listOf } from '../../toolkit.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { model, PEER_RULES } from './model.ts';
 import { type Observation, observationsIn, observationText } from './observations.ts';

@@ -1,7 +1,6 @@
 /** Two-phase commit as an exam tells it: two transactions that need the same lock. */
 
-import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
-import { choicesOf, type ExamModel } from '../../../core/questions/exam.ts';
+import { choicesOf, type ExamModel, type TraceEvent } from '../../toolkit.ts';
 import { messageOf, stepOf, steps } from '../algorithm/messages.ts';
 import { actions } from './actions.ts';
 import { COORDINATOR, type CommitState, isInquiry, PARTICIPANTS, readState, STATUSES } from './state.ts';

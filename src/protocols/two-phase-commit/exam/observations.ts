@@ -1,9 +1,6 @@
 /** Some events of one transaction. The coordinator's decision is never among them, and must be inferred. */
 
-import { unreachable } from '../../../core/base/assert.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import { type HeldRun, type ProcessId, type TakenStep, unreachable } from '../../toolkit.ts';
 import { type Resolution, stepsIn } from '../algorithm/messages.ts';
 import { answerIn, COORDINATOR, isInquiry } from './state.ts';
 

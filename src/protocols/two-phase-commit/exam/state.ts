@@ -1,8 +1,6 @@
 /** What an exam reads from a run of two-phase commit. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { TakenStep } from '../../../core/questions/exam.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
+import type { HeldRun, ProcessId, TakenStep } from '../../toolkit.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { payloadAt, type Resolution } from '../algorithm/messages.ts';
 import { participant } from '../algorithm/participant.ts';

@@ -1,7 +1,6 @@
 /** The exam questions of two-phase commit. */
 
-import { listOf } from '../../../core/base/words.ts';
-import { type ExamKind, exam } from '../../../core/questions/exam.ts';
+import { type ExamKind, exam, listOf } from '../../toolkit.ts';
 import { coordinatorAnswer } from '../algorithm/coordinator.ts';
 import { peerAnswer, votesYes } from '../algorithm/database.ts';
 import { changes } from './changes.ts';

@@ -1,7 +1,18 @@
 /** The vote and the decision as bands, with the coordinator's tally. Three-phase commit adds its own to these. */
 
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../../core/sim/define.ts';
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../../draw/scene/parts.ts';
+import type {
+  Badge,
+  Inbox,
+  Phase,
+  PhaseReader,
+  PhaseTally,
+  RunSoFar,
+  Scenario,
+  Scene,
+  Send,
+  TraceEvent,
+  World,
+} from '../../toolkit.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { scene } from './scene.ts';
@@ -58,7 +69,7 @@ function badgeOf(event: TraceEvent): Badge | undefined {
   };
 }
 
-function tallyOf({ latest, heard }: Inbox, { processes }: Scenario): Tally | undefined {
+function tallyOf({ latest, heard }: Inbox, { processes }: Scenario): PhaseTally | undefined {
   const last = messageOf(latest);
   if (last?.type !== 'Vote') return undefined;
   const votes = processes

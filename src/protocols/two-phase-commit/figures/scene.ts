@@ -1,14 +1,7 @@
 /** The coordinator above its databases: the votes, the decision, and who is blocked without it. */
 
-import {
-  type FoundStep,
-  NO_CHANGES,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import type { Card, Cell, FoundStep, ProcessState, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, clientCard, NO_CHANGES, stateOf } from '../../toolkit.ts';
 import { coordinator, keepsCommit } from '../algorithm/coordinator.ts';
 import { EARLIER_WRITE, progressAtStart } from '../algorithm/initial.ts';
 import { isResolution, type Resolution, stepsIn } from '../algorithm/messages.ts';

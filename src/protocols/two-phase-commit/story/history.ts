@@ -1,16 +1,7 @@
 /** What the trace shows of one transaction. Three-phase commit shares it. */
 
-import type {
-  EventId,
-  FoundStep,
-  Occasion,
-  ProcessId,
-  RunSoFar,
-  Scenario,
-  Trace,
-  TrueTime,
-} from '../../../core/sim/define.ts';
 import { receivedSince } from '../../common/recent-history.ts';
+import type { EventId, FoundStep, Occasion, ProcessId, RunSoFar, Scenario, Trace, TrueTime } from '../../toolkit.ts';
 import { EARLIER_WRITE, progressAtStart } from '../algorithm/initial.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';

@@ -1,15 +1,8 @@
 /** How the transactions ended. Three-phase commit shares it. */
 import { say, type Words } from '#say';
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import type { OutcomeTelling, Risk, RunSoFar, Trace, World } from '../../toolkit.ts';
+import { count, listOf, statesIn } from '../../toolkit.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import type { NamedDatabase } from '../algorithm/database.ts';
 import { type Resolution, stepsIn } from '../algorithm/messages.ts';

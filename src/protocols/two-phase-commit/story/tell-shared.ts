@@ -1,21 +1,19 @@
 /** The sentences that two- and three-phase commit share. */
 
 import { say, type Words } from '#say';
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type AtStep,
-  type EventId,
-  type FoundStep,
-  type MessageQuery,
-  type Occasion,
-  type ProcessId,
-  type Telling,
-  type Trace,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import { whyUnanswered } from '../../../story/why/holdup.ts';
 import { triggerOf } from '../../common/past-events.ts';
+import type {
+  AtStep,
+  EventId,
+  EventNote,
+  FoundStep,
+  MessageQuery,
+  Occasion,
+  ProcessId,
+  Telling,
+  Trace,
+} from '../../toolkit.ts';
+import { count, joined, listOf, whyUnanswered, withStatus } from '../../toolkit.ts';
 import type { Database, NamedDatabase } from '../algorithm/database.ts';
 import { type Decision, lastStep, type Transaction, type Vote, type Write } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';

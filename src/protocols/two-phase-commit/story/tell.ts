@@ -1,26 +1,12 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
 import { say } from '#say';
-import { listOf } from '../../../core/base/words.ts';
-import type { Rule } from '../../../core/rules/rule.ts';
-import {
-  type AtArrival,
-  type AtEvent,
-  type AtStep,
-  type FoundStep,
-  inReach,
-  isCut,
-  narration,
-  type Occasion,
-  stateIn,
-  statesIn,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
+import type { AtArrival, AtEvent, AtStep, FoundStep, Occasion, Rule, Telling } from '../../toolkit.ts';
+import { inReach, isCut, listOf, narration, stateIn, statesIn, withStatus } from '../../toolkit.ts';
 import { atTimeout, coordinator, coordinatorAnswer, keepsCommit } from '../algorithm/coordinator.ts';
 import { peerAnswer, votesYes } from '../algorithm/database.ts';
 import { type Decision, type messages, payloadAt, type steps } from '../algorithm/messages.ts';

@@ -1,15 +1,8 @@
 /** A transaction needs everybody. Only its decision can be learned from a peer. */
 import { say } from '#say';
-import {
-  eventsOfKind,
-  type Incident,
-  isServer,
-  type ProcessId,
-  reasonTable,
-  type Scenario,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
 import { triggerOf, wipedAt } from '../../common/past-events.ts';
+import type { Incident, ProcessId, Scenario, Tolerance } from '../../toolkit.ts';
+import { eventsOfKind, isServer, reasonTable } from '../../toolkit.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { endings } from './outcome.ts';

@@ -1,29 +1,20 @@
 /** What atomic commitment is for, and what each process waits for. Three-phase commit shares most of it. */
 
 import { say, type Words } from '#say';
-import { count } from '../../../core/base/words.ts';
-import {
-  countMeasure,
-  type EventId,
-  harmMeasure,
-  isOriginal,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Tally,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { triggerOf, wipedAt } from '../../common/past-events.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
 import { tellAnswers, waitingClient } from '../../common/request-words.ts';
+import type { EventId, Job, Measure, ProcessId, RunSoFar, Tally, Trace, Wait, Work, World } from '../../toolkit.ts';
+import {
+  count,
+  countMeasure,
+  harmMeasure,
+  isOriginal,
+  operationJobs,
+  stateIn,
+  statesIn,
+  withStatus,
+} from '../../toolkit.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { type NamedDatabase, votesYes } from '../algorithm/database.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';

@@ -1,5 +1,5 @@
 /** What a game says many times a second: where everybody is, and where a player wants to go. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../toolkit.ts';
 
 /** The whole game at one moment; `number` counts the server's ticks from 1, `places` are on a line from 0 to 100. */
 export type Snapshot = { readonly number: number; readonly places: Readonly<Record<ProcessId, number>> };

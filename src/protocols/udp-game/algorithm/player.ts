@@ -1,7 +1,5 @@
 /** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
-import { present } from '../../../core/base/assert.ts';
-import { own } from '../../../core/base/own.ts';
-import { draw, type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { draw, own, type ProcessId, present, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 import { LENGTH, SOURCE } from './server.ts';

@@ -1,6 +1,5 @@
 /** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
-import { own } from '../../../core/base/own.ts';
-import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import { own, type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 

@@ -1,22 +1,16 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
-import { present } from '../../../core/base/assert.ts';
-import { own } from '../../../core/base/own.ts';
-import { inMs } from '../../../core/base/words.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
-  type Finding,
-  type LiveWorld,
-  type ProcessId,
-  type Situation,
+  inMs,
+  own,
+  present,
   situationAt,
   stateOf,
-  type TrueTime,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { detailOf, type Input, isPlayer, messageOf, steps } from '../algorithm/messages.ts';
 import { SOURCE, server as serverMachine } from '../algorithm/server.ts';
 

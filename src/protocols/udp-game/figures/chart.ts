@@ -1,25 +1,7 @@
 /** The snapshots on their way to one player, the one on its screen, and how old that picture is. */
 
-import { present } from '../../../core/base/assert.ts';
-import { inMs } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import {
-  messageElements,
-  type Pair,
-  type Scene,
-  tiles,
-  timeAxis,
-  type XyChart,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { Pair, ProcessId, RunSoFar, Scene, Trace, TrueTime, World, XyChart, XyElement } from '../../toolkit.ts';
+import { inMs, messageElements, present, statesIn, tiles, timeAxis, withStatus } from '../../toolkit.ts';
 import { isPlayer, messageAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { ageLine, followed, OLD, type Picture, picturesOf, stallTime } from '../story/pictures.ts';

@@ -1,9 +1,8 @@
 /** The server with the true game, and each player with the snapshots that it got and the one on its screen. */
-import { own } from '../../../core/base/own.ts';
-import { count, listOf } from '../../../core/base/words.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
+
 import { type Delivery, deliveries } from '../../common/deliveries.ts';
+import type { Card, Cell, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { cardsOf, count, listOf, own, stateOf, statesIn } from '../../toolkit.ts';
 import { isPlayer, stepsIn } from '../algorithm/messages.ts';
 import { type Player, player } from '../algorithm/player.ts';
 import { type Server, server } from '../algorithm/server.ts';

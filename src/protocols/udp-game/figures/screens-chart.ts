@@ -1,14 +1,6 @@
 /** Where each screen shows the players and where they really are, and below it how old each picture was. */
-import { inMs } from '../../../core/base/words.ts';
-import { type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  pageAt,
-  type Scene,
-  seriesColor,
-  tiles,
-  timeAxis,
-  type XyElement,
-} from '../../../draw/scene/xy-chart/parts.ts';
+import type { RunSoFar, Scene, World, XyElement } from '../../toolkit.ts';
+import { inMs, pageAt, seriesColor, statesIn, tiles, timeAxis } from '../../toolkit.ts';
 import { player } from '../algorithm/player.ts';
 import { LENGTH, server } from '../algorithm/server.ts';
 import { ageLine, picturesOf } from '../story/pictures.ts';

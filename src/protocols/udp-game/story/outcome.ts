@@ -1,14 +1,7 @@
 /** Whether the game went on, or stalled for a player. */
 import { say } from '#say';
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type OutcomeTelling,
-  type Risk,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Risk, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, inMs, joined } from '../../toolkit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isNewer } from '../algorithm/player.ts';
 import { heldUp } from '../claims/claims.ts';

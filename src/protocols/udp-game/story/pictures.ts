@@ -1,16 +1,6 @@
 /** How old the players' pictures get. */
-import { present } from '../../../core/base/assert.ts';
-import {
-  type EventId,
-  eventsOfKind,
-  type Micros,
-  type ProcessId,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, Micros, ProcessId, RunSoFar, Trace, TrueTime, World } from '../../toolkit.ts';
+import { eventsOfKind, present, statesIn } from '../../toolkit.ts';
 import { isPlayer, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 

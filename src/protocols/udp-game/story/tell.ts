@@ -1,19 +1,9 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
 
 import { say, type Words } from '#say';
-import { count, inMs, joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  type FoundStep,
-  narration,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-} from '../../../core/sim/define.ts';
-import { whySilent } from '../../../story/why/holdup.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
+import type { AtEvent, AtStep, FoundStep, Telling, Trace } from '../../toolkit.ts';
+import { count, inMs, joined, narration, stateIn, statesIn, whySilent } from '../../toolkit.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';
 import { keepsNumber, server } from '../algorithm/server.ts';

@@ -1,6 +1,6 @@
 /** Why the game needs no single message, and no single player. */
 import { say } from '#say';
-import { reasonTable, type Tolerance } from '../../../core/sim/define.ts';
+import { reasonTable, type Tolerance } from '../../toolkit.ts';
 import { isPlayer, type messages, type steps } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {

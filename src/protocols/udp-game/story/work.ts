@@ -1,20 +1,9 @@
 /** What the game is for: each player keeps seeing a fresh picture. */
 
 import { say } from '#say';
-import { count, kebabCase } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  type Tally,
-  timeMeasure,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { servedJobs } from '../../common/served-jobs.ts';
+import type { EndedRun, Measure, ProcessId, Tally, Wait, Work, World } from '../../toolkit.ts';
+import { count, kebabCase, stateIn, timeMeasure, withStatus } from '../../toolkit.ts';
 import { isPlayer, stepsIn } from '../algorithm/messages.ts';
 import { player } from '../algorithm/player.ts';
 import { OLD, oldestPictures, stallTime } from './pictures.ts';

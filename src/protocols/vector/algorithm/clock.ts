@@ -1,6 +1,7 @@
 /** Vector clocks: one counter for each process (Fidge 1988; Mattern 1989, “Virtual Time and Global States”). */
-import { rulesOver } from '../../../core/sim/define.ts';
+
 import type { Talker } from '../../common/stamped-talk.ts';
+import { rulesOver } from '../../toolkit.ts';
 
 /** By position of the process in the scenario. */
 export type Vector = readonly number[];

@@ -1,7 +1,6 @@
 /** First values of vector clocks: `initial S1 vector=2,0,0`. */
-import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
-import type { Json, Scenario } from '../../../core/model/scenario.ts';
-import { readFields, wholeNumber } from '../../../core/sim/define/initial.ts';
+import type { Json, Problem, Result, Scenario } from '../../toolkit.ts';
+import { fail, ok, readFields, wholeNumber } from '../../toolkit.ts';
 
 export const VECTOR_HELP = 'whole numbers from 0 to 1000000, one for each process, as in 2,0,0';
 

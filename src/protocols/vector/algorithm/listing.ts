@@ -1,5 +1,5 @@
 /** The algorithm as the page lists it, the usual mistakes in each rule, and its flaws. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, section } from '../../toolkit.ts';
 import { onLocal, onReceive, onSend, sentStamp, storedClock } from './clock.ts';
 
 export const listing = [

@@ -4,15 +4,6 @@
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
 
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import {
-  broken,
-  type Claim,
-  type Finding,
-  type LiveWorld,
-  type Situation,
-  undecided,
-} from '../../../core/sim/define.ts';
 import {
   knownOf,
   noStamps,
@@ -22,6 +13,8 @@ import {
   stampsOf,
   withStamp,
 } from '../../common/stamped-history.ts';
+import type { Claim, Finding, LiveWorld, Situation } from '../../toolkit.ts';
+import { broken, clockText, undecided } from '../../toolkit.ts';
 import { isLess, type Vector } from '../algorithm/clock.ts';
 
 type History = Stamps<Vector>;

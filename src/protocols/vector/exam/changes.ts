@@ -1,6 +1,6 @@
 /** Changes of vector clocks that somebody might propose. */
 
-import type { ExamChange } from '../../../core/questions/exam.ts';
+import type { ExamChange } from '../../toolkit.ts';
 import * as strings from './strings.ts';
 
 export const changes: readonly ExamChange[] = [

@@ -1,11 +1,8 @@
 /** Can the processes have these vectors at the same moment? */
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
-import { joined } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import { eventsAt } from '../../common/stamped-exam-model.ts';
+import { clockText, exam, joined, type ProcessId, type ViolatedClaim } from '../../toolkit.ts';
 import { isLess } from '../algorithm/clock.ts';
 import { latestVector, model, type VectorState } from './model.ts';
 import * as strings from './strings.ts';

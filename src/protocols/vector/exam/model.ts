@@ -1,8 +1,7 @@
 /** Vector clocks in an exam: the vector of each process's latest event. */
 
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type ClockState, clockModel, eventsAt } from '../../common/stamped-exam-model.ts';
+import { clockText, type ProcessId } from '../../toolkit.ts';
 import type { Vector } from '../algorithm/clock.ts';
 import * as strings from './strings.ts';
 

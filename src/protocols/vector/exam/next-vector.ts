@@ -1,12 +1,9 @@
 /** Which vectors can the next event of S3 get? Its message can come directly, or bring news through another process. */
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
-import { joined } from '../../../core/base/words.ts';
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possibilities.ts';
 import { eventsAt } from '../../common/stamped-exam-model.ts';
+import { clockText, exam, joined, type Possibility, type ProcessId } from '../../toolkit.ts';
 import { isLess, type Vector } from '../algorithm/clock.ts';
 import { latestVector, model, type VectorState } from './model.ts';
 import * as strings from './strings.ts';

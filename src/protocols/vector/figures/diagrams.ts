@@ -1,13 +1,19 @@
 import { range, scaleBand, scaleLinear } from 'd3';
-import { centreOf } from '../../../core/base/geometry.ts';
-import { compare } from '../../../core/model/trace/causality.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { type Block, type Diagram, type DiagramView, LINE, paragraph } from '../../../draw/diagram/diagram.ts';
-import { table } from '../../../draw/diagram/table.ts';
-import { path, rect, text } from '../../../draw/shapes.ts';
-import { FONTS } from '../../../draw/text.ts';
-import { nameOf } from '../../../story/names.ts';
 import { chosenStamps, recentStamps, type StampedEvent, stampAt } from '../../common/stamped-events.ts';
+import type { Block, Diagram, DiagramView } from '../../toolkit.ts';
+import {
+  centreOf,
+  clockText,
+  compare,
+  FONTS,
+  LINE,
+  nameOf,
+  paragraph,
+  path,
+  rect,
+  table,
+  text,
+} from '../../toolkit.ts';
 import { COUNTER_BYTES, isLess, type Vector } from '../algorithm/clock.ts';
 
 /** The latest events, among which one is found to compare with. */

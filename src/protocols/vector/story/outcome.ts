@@ -1,12 +1,11 @@
 /** What the vectors at the end of a run say about their events. */
 
 import { say, type Words } from '#say';
-import { joined } from '../../../core/base/words.ts';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt, stampOfSend } from '../../common/stamped-events.ts';
 import { clockIn, wrongOrder } from '../../common/stamped-story.ts';
 import { forgottenClock } from '../../common/stamped-tolerance.ts';
+import type { EndedRun, OutcomeTelling, Trace, World } from '../../toolkit.ts';
+import { clockText, eventsOfKind, joined } from '../../toolkit.ts';
 import { sentStamp } from '../algorithm/clock.ts';
 import { tellPairs } from './pairs.ts';
 import { areConcurrent, type Stamp } from './tell.ts';

@@ -1,9 +1,7 @@
 /** How many pairs of a run's events are ordered, and how many are concurrent. */
 import { say, type Words } from '#say';
-import { countWhile } from '../../../core/base/count-while.ts';
-import { count } from '../../../core/base/words.ts';
-import type { Trace } from '../../../core/sim/define.ts';
 import { leadsTo } from '../../common/stamped-events.ts';
+import { count, countWhile, type Trace } from '../../toolkit.ts';
 
 export function tellPairs(trace: Trace): Words | undefined {
   const events = [...trace.steps('stamp')];

@@ -1,11 +1,9 @@
 /** The moments of vector clocks: how each vector comes about. */
 
 import { say, type Words } from '#say';
-import { clockText } from '../../../core/model/trace/logical-clock.ts';
-import type { AtEvent, Occasion, Telling, Trace } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { leadsTo, recentStamps, type StampedEvent, sentBy } from '../../common/stamped-events.ts';
 import { clockNarration } from '../../common/stamped-story.ts';
+import { type AtEvent, clockText, type Occasion, partitionedLinks, type Telling, type Trace } from '../../toolkit.ts';
 import { onLocal, onReceive, onSend, sentStamp } from '../algorithm/clock.ts';
 
 export type Stamp = StampedEvent<readonly number[]>;

@@ -1,5 +1,5 @@
-import type { Tolerance } from '../../../core/sim/define.ts';
 import { stampReasons } from '../../common/stamped-tolerance.ts';
+import type { Tolerance } from '../../toolkit.ts';
 
 export const tolerance: Tolerance = {
   despite: ['no-increment-on-receipt', 'forget-vector'],

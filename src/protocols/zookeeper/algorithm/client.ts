@@ -1,7 +1,5 @@
 /** A client runs one operation at a time. After each change of server it goes on from `idle`. */
-import { present } from '../../../core/base/assert.ts';
-import { Queue } from '../../../core/base/queue.ts';
-import { andThen, chart, invoke, type OperationInput, respond } from '../../../core/sim/define.ts';
+import { andThen, chart, invoke, type OperationInput, present, Queue, respond } from '../../toolkit.ts';
 import { acquire, createNode, isLowest, learnNode, listNodes, looksAgain, release, watchNode } from './lock.ts';
 import { type Of, step } from './messages.ts';
 import type { Input } from './options.ts';

@@ -1,6 +1,7 @@
 /** A server's side of its connections: replies, watches and notifications. None of this is replicated (§4.4). */
-import { andThen, type Effect, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+
 import type { Member } from '../../raft/algorithm/embedded.ts';
+import { andThen, type Effect, type ProcessId, type Reaction } from '../../toolkit.ts';
 import { type Answer, type CloseReason, type Query, type Reply, type Stamp, send } from './messages.ts';
 import type { Input, Settings } from './options.ts';
 import { dataOf, hasExpired, hasNode, nodeName, type Transaction, type Tree, type Update } from './tree.ts';

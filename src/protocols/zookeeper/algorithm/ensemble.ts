@@ -2,7 +2,7 @@
  * Raft stands in for Zab. With CheckQuorum and PreVote, a leader without a majority steps down, and a server that comes
  * back does not depose the leader.
  */
-import { MS, type Reaction } from '../../../core/sim/define.ts';
+
 import {
   type Member,
   type MemberStorage,
@@ -15,6 +15,7 @@ import {
 } from '../../raft/algorithm/embedded.ts';
 import { startWithElection } from '../../raft/algorithm/record-log.ts';
 import { knowsWhatIsCommitted, type StabilityEvent, stabilityMessages, stabilitySteps } from '../../raft/shared.ts';
+import { MS, type Reaction } from '../../toolkit.ts';
 import type { Input } from './options.ts';
 
 export const HEARTBEAT = 50 * MS;

@@ -1,6 +1,5 @@
 /** The lock without herd effect. The line numbers are those of the recipe in Hunt et al. 2010, §2.4. */
-import { assert, present } from '../../../core/base/assert.ts';
-import { andThen, respond } from '../../../core/sim/define.ts';
+import { andThen, assert, present, respond } from '../../toolkit.ts';
 import { type Of, step } from './messages.ts';
 import { PAPER } from './options.ts';
 import { type Client, isLock, type Next, request, rule } from './session.ts';

@@ -1,6 +1,5 @@
 /** What clients and servers say to each other, and the steps that they record. */
-import { abridged } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import { abridged, type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../toolkit.ts';
 import { ensembleMessages, ensembleSteps } from './ensemble.ts';
 import type { Data, LockNode, Transaction, Update } from './tree.ts';
 

@@ -1,6 +1,5 @@
 /** What a scenario can choose: options and operations. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
-import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import { defineOptions, MS, type OptionsOf, type OwnOperation, type ProcessInput } from '../../toolkit.ts';
 
 export const PAPER = 'Hunt, Konar, Junqueira, Reed 2010';
 

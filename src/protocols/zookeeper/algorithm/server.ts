@@ -3,19 +3,10 @@
  * (Hunt et al. 2010, §4.4). Its phases are those of the Raft chart inside it.
  */
 
-import { present } from '../../../core/base/assert.ts';
-import {
-  andThen,
-  cancelTimer,
-  type Effect,
-  type Reaction,
-  rulesOver,
-  startTimer,
-  type WithReading,
-} from '../../../core/sim/define.ts';
-import type { Reducer } from '../../../core/sim/statechart/machine.ts';
 import { isInCharge, isLeader, type Member, type MemberStorage, raftOf } from '../../raft/algorithm/embedded.ts';
 import { appendRecord, committedBetween, replicate } from '../../raft/algorithm/record-log.ts';
+import type { Effect, Reaction, Reducer, WithReading } from '../../toolkit.ts';
+import { andThen, cancelTimer, present, rulesOver, startTimer } from '../../toolkit.ts';
 import {
   accept,
   answerQuery,

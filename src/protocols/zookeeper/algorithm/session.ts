@@ -1,17 +1,6 @@
 /** The client library: one session, which heartbeats keep alive and which moves between servers (§4.4). */
-import type { Queue } from '../../../core/base/queue.ts';
-import {
-  cancelTimer,
-  type Effect,
-  type Micros,
-  MS,
-  nextServer,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  rulesOver,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, Micros, OperationInput, ProcessId, Queue, Reaction } from '../../toolkit.ts';
+import { cancelTimer, MS, nextServer, rulesOver, startTimer } from '../../toolkit.ts';
 import { type Call, type Disconnection, type Of, type Stamp, send, step } from './messages.ts';
 import { PAPER, type Settings } from './options.ts';
 

@@ -2,9 +2,10 @@
  * A sync waits for all that the leader has proposed (`Leader.processSync`). It asks no majority, so a leader that has
  * been replaced can answer it (ZooKeeper Internals, Consistency Guarantees). The client repeats an unanswered one.
  */
-import { andThen, type Reaction } from '../../../core/sim/define.ts';
+
 import { isInCharge, raftOf } from '../../raft/algorithm/embedded.ts';
 import { uncommitted } from '../../raft/algorithm/record-log.ts';
+import { andThen, type Reaction } from '../../toolkit.ts';
 import { connectionOf, reply, type Server, withConnection } from './connections.ts';
 import { type Of, type SyncRef, send } from './messages.ts';
 

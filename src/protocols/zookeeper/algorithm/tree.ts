@@ -1,7 +1,5 @@
 /** The replicated state: sessions, the lock's nodes, and nodes with data (Hunt et al. 2010, §2.1). */
-import { unreachable } from '../../../core/base/assert.ts';
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { PersistentMap, type ProcessId, unreachable } from '../../toolkit.ts';
 
 /** Ephemeral and sequential. The session and `guid` together identify one request for the lock. */
 export type LockNode = {

@@ -1,23 +1,17 @@
 /** What the lock and the sessions promise. */
-import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, Micros, ProcessId, Situation, Step } from '../../toolkit.ts';
 import {
   broken,
-  type Claim,
   connectedBothWays,
-  type EventId,
   highestOf,
-  type LiveWorld,
   lowestOf,
-  type Micros,
-  type ProcessId,
-  type Situation,
-  type Step,
+  PersistentMap,
   situationAt,
   stateOf,
   undecided,
   upheld,
-} from '../../../core/sim/define.ts';
+  whileTimely,
+} from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import { HEARTBEAT } from '../algorithm/ensemble.ts';
 import { type Access, entryText, steps } from '../algorithm/messages.ts';

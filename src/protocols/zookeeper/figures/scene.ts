@@ -1,18 +1,8 @@
 /** The queue of lock nodes above the clients, and who watches whom. Servers without clients stay in the background. */
-import { own } from '../../../core/base/own.ts';
-import { abridged } from '../../../core/base/words.ts';
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  cardsOf,
-  colored,
-  firstInMiddle,
-  type Pointer,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+
 import { isLeader } from '../../raft/algorithm/embedded.ts';
+import type { Card, Cell, Pointer, ProcessId, Row, RunSoFar, Scene, World } from '../../toolkit.ts';
+import { abridged, cardsOf, colored, firstInMiddle, own, stateOf } from '../../toolkit.ts';
 import type { Server } from '../algorithm/connections.ts';
 import { isServing } from '../algorithm/ensemble.ts';
 import { stepsIn } from '../algorithm/messages.ts';

@@ -1,15 +1,8 @@
 /** How a run ends: who had the lock, and whether a holder lost it. */
 import { say, type Words } from '#say';
-import { count, joined, listOf, separated } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
 import { countStaleReads } from '../../common/store-work.ts';
+import type { OutcomeTelling, ProcessId, RunSoFar, Trace, World } from '../../toolkit.ts';
+import { count, eventsOfKind, joined, listOf, separated } from '../../toolkit.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isUpToDate } from '../algorithm/server.ts';
 import { isHolder, pingInterval } from '../algorithm/session.ts';

@@ -1,5 +1,5 @@
 /** The whole system as an observer sees it, for the picture and the sentences. */
-import { type ProcessId, type ProcessState, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import { type ProcessId, type ProcessState, stateOf, statesIn, type World } from '../../toolkit.ts';
 import { client } from '../algorithm/client.ts';
 import { server } from '../algorithm/server.ts';
 import type { Client } from '../algorithm/session.ts';

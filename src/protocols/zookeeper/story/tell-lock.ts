@@ -1,8 +1,8 @@
 /** Sentences about the queue: who joins it, who wakes, and who has the lock. */
 import { say } from '#say';
-import { joined, lengthText, listOf } from '../../../core/base/words.ts';
-import type { AtStep, FocusSpec, ProcessId, Telling, World } from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtStep, FocusSpec, ProcessId, Telling, World } from '../../toolkit.ts';
+import { joined, lengthText, listOf } from '../../toolkit.ts';
 import { hasLock, looksAgain } from '../algorithm/lock.ts';
 import { type Expiry, type Grant, lastStep, type Node, type Reply, type Watch } from '../algorithm/messages.ts';
 import { hasExpired } from '../algorithm/tree.ts';

@@ -1,15 +1,8 @@
 /** The sentence of the moment. Of the replication, it tells only a change of leader. */
 import { say } from '#say';
-import { abridged, count } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  type Occasion,
-  type Telling,
-  withStatus,
-} from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, Occasion, Telling } from '../../toolkit.ts';
+import { abridged, count, narration, withStatus } from '../../toolkit.ts';
 import {
   type Access,
   type Committed,

@@ -1,14 +1,7 @@
 /** A majority of servers is enough, and a session outlives a short silence. */
 import { say, type Words } from '#say';
-import { lengthText } from '../../../core/base/words.ts';
-import {
-  durationsOnly,
-  type Incident,
-  majorityNeed,
-  type ProcessId,
-  reasonTable,
-  type Tolerance,
-} from '../../../core/sim/define.ts';
+import type { Incident, ProcessId, Tolerance } from '../../toolkit.ts';
+import { durationsOnly, lengthText, majorityNeed, reasonTable } from '../../toolkit.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
 import { clientIn } from './overview.ts';
 

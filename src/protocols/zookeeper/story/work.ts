@@ -1,22 +1,9 @@
 /** What the service is for, and what each process waits for. */
 import { say } from '#say';
-import {
-  countMeasure,
-  harmMeasure,
-  inReach,
-  type Measure,
-  operationJobs,
-  operationWork,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { tellAnswers } from '../../common/request-words.ts';
+import type { Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../toolkit.ts';
+import { countMeasure, harmMeasure, inReach, operationJobs, operationWork, stateIn } from '../../toolkit.ts';
 import { isServing } from '../algorithm/ensemble.ts';
 import { callText, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isUpToDate, server } from '../algorithm/server.ts';

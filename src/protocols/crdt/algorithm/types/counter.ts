@@ -1,6 +1,5 @@
 /** The PN-Counter (Shapiro et al. 2011, §3.1): each replica counts its own increments and decrements. */
-import { capped } from '../../../../core/base/overflow.ts';
-import { type RuleChanges, rulesOver } from '../../../../core/sim/define.ts';
+import { capped, type RuleChanges, rulesOver } from '../../../toolkit.ts';
 import type { Letter, Vector } from './ids.ts';
 
 export type Counter = { readonly increment: Vector; readonly decrement: Vector };

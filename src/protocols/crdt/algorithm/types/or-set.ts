@@ -2,7 +2,7 @@
  * The observed-remove set (Shapiro et al. 2011, §3.3), without tombstones (Bieniusa et al. 2012): a tag that the version
  * vector covers and the set lacks has been removed.
  */
-import { type RuleChanges, rulesOver } from '../../../../core/sim/define.ts';
+import { type RuleChanges, rulesOver } from '../../../toolkit.ts';
 import { compareTexts, covers, type Tag, tagText, unseenIn, type Vector } from './ids.ts';
 
 export type Member = Tag & { readonly element: string };

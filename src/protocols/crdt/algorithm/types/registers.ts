@@ -1,5 +1,5 @@
 /** A last-write-wins register for each key (Shapiro et al. 2011, §3.2). */
-import { type RuleChanges, rulesOver } from '../../../../core/sim/define.ts';
+import { type RuleChanges, rulesOver } from '../../../toolkit.ts';
 import { compareStamps, compareTexts, LETTERS, type Stamp } from './ids.ts';
 
 export type Register = Stamp & { readonly key: string; readonly value: string };

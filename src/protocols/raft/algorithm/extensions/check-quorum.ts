@@ -2,8 +2,7 @@
  * CheckQuorum, with both of the rules that etcd has under this name. A leader that no majority answers steps down
  * (Ongaro's dissertation, §6.2). And a server that hears a leader ignores requests for its vote (§4.2.3).
  */
-import { chartExtension } from '../../../../core/sim/define/chart.ts';
-import { startTimer } from '../../../../core/sim/define/effects.ts';
+import { chartExtension, startTimer } from '../../../toolkit.ts';
 import { hearsLeader, stepDown } from '../election.ts';
 import type { Of, RaftEvent } from '../messages.ts';
 import { confirmedRound } from '../reads.ts';

@@ -2,8 +2,7 @@
  * Log compaction (Raft §7, figure 13): a snapshot replaces the entries that it includes. A follower that needs one of
  * those entries gets the leader's snapshot, here in one message. As in etcd, it answers as it would to AppendEntries.
  */
-import { chartExtension } from '../../../../core/sim/define/chart.ts';
-import type { Effect } from '../../../../core/sim/define.ts';
+import { chartExtension, type Effect } from '../../../toolkit.ts';
 import { isFromLeader } from '../election.ts';
 import { stateFrom } from '../key-value.ts';
 import { compact, compactedIndex, hasEntry, logOf } from '../log.ts';

@@ -2,9 +2,7 @@
  * Membership changes (Ongaro's dissertation, chapter 4). New servers first catch up as learners. Then the leader appends
  * configuration entries, each after the one before it is committed: one a server, or the two of joint consensus.
  */
-import { chartExtension } from '../../../../core/sim/define/chart.ts';
-import { cancelTimer, startTimer } from '../../../../core/sim/define/effects.ts';
-import type { Effect, ProcessId } from '../../../../core/sim/define.ts';
+import { cancelTimer, chartExtension, type Effect, type ProcessId, startTimer } from '../../../toolkit.ts';
 import { hearsLeader, stepDown } from '../election.ts';
 import { answered } from '../key-value.ts';
 import { lastIndex, termAt } from '../log.ts';

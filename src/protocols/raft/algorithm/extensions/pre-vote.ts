@@ -2,7 +2,7 @@
  * PreVote (Ongaro's dissertation, §9.6): before it raises its term, a server asks whether it would be elected. So a
  * server that was cut off does not depose the leader when it comes back.
  */
-import { chartExtension } from '../../../../core/sim/define/chart.ts';
+import { chartExtension } from '../../../toolkit.ts';
 import {
   grantsVote,
   handleRequestVote,

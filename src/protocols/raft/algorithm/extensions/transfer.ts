@@ -2,9 +2,7 @@
  * Leadership transfer (Ongaro's dissertation, §3.10): the leader takes no more requests, brings its successor up to
  * date, and tells it to start an election at once.
  */
-import { chartExtension } from '../../../../core/sim/define/chart.ts';
-import { cancelTimer, startTimer } from '../../../../core/sim/define/effects.ts';
-import type { Effect, ProcessId } from '../../../../core/sim/define.ts';
+import { cancelTimer, chartExtension, type Effect, type ProcessId, startTimer } from '../../../toolkit.ts';
 import { handleRequestVote, standForElection } from '../election.ts';
 import { lastIndex, termAt } from '../log.ts';
 import { type Command, type Of, type RaftEvent, send, step } from '../messages.ts';
