@@ -1,4 +1,4 @@
-/** A goal can name what a card shows. */
+/** A goal can name the facts of a process. */
 
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
@@ -39,7 +39,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       const { fields, starts, cards } = goalNames({ ...scenario, workload: [], initial: {} }, protocol);
       for (const process of scenario.processes) {
         if (isPublished(protocol))
-          expect(fields.get(process), `give the kind of ${process} its cardFields`).not.toEqual(['role']);
+          expect(fields.get(process), `give the kind of ${process} facts with a field`).not.toEqual(['role']);
         expect(Object.keys(starts.get(process))).toEqual(fields.get(process));
         expect(JSON.parse(JSON.stringify(starts.get(process)))).toStrictEqual(starts.get(process));
         expect([...cards.get(process).keys()]).toEqual(protocol.cardOf(process).fields.map(([name]) => name));
