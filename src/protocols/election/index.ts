@@ -34,7 +34,7 @@ export const election = defineProtocol({
         'leader',
         { field: 'passedOn', label: 'passed on', of: 'passed', when: ({ options }) => options.algorithm === 'ring' },
         { field: 'okFrom', label: 'OK from', set: 'answers', when: ({ options }) => options.algorithm !== 'ring' },
-        { field: 'sent', label: 'election messages sent', stable: false },
+        { field: 'sent', label: 'election messages sent' },
       ],
     }),
   },
