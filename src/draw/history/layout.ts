@@ -3,6 +3,7 @@
 import { present } from '../../core/base/assert.ts';
 import type { HistoryOperation } from '../../core/check/recorded-history.ts';
 import type { Point } from '../../core/check/verdict.ts';
+import { stacker } from '../timeline/lanes/stacker.ts';
 
 export interface Box {
   /** Index into the history. */
@@ -51,18 +52,15 @@ export function layoutOf(operations: readonly HistoryOperation[], isExcerpt = fa
   const end = last + Math.max(1, (last - start) * 0.04);
   const laneOf = new Map(clients.map((client, lane) => [client, lane]));
   const rows = clients.map(() => 1);
-  const busy = clients.map((): number[] => []);
+  const stackers = clients.map(() => stacker(MAX_ROWS));
   const boxes = operations
     .map((operation, index) => ({ operation, index }))
     .sort((a, b) => a.operation.invoke - b.operation.invoke || a.index - b.index)
     .map(({ operation, index }): Omit<Box, 'next'> => {
       const lane = present(laneOf.get(operation.client), 'lane for the client');
-      const ends = busy[lane] ?? [];
       // An unanswered operation occupies its row until the end.
       const to = operation.return ?? end;
-      const free = ends.findIndex((until) => until <= operation.invoke);
-      const row = free >= 0 ? free : Math.min(ends.length, MAX_ROWS - 1);
-      ends[row] = Math.max(ends[row] ?? 0, to);
+      const row = stackers[lane]?.(operation.invoke, to) ?? 0;
       rows[lane] = Math.max(rows[lane] ?? 1, row + 1);
       return { index, operation, lane, row, from: operation.invoke, to };
     });

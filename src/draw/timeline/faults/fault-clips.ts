@@ -6,6 +6,7 @@ import { type Line, startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
 import { isLasting } from '../../../story/faults/fault-kinds.ts';
 import { type TimeScale, xOf } from '../axes/scale.ts';
+import { stacker } from '../lanes/stacker.ts';
 
 export interface ClipPlace {
   readonly index: number;
@@ -28,14 +29,10 @@ export interface Clip extends ClipPlace {
 export function clipsOf(faults: readonly Fault[], duration: Micros, fixedRows?: readonly number[]): readonly Clip[] {
   const clips = faults.map((fault, index) => clipOf(fault, index, fixedRows?.[index] ?? 0, duration));
   if (fixedRows !== undefined && fixedRows.length === faults.length) return clips;
-  const ends: number[] = [];
+  const rowOf = stacker();
   const rows = new Map<number, number>();
-  for (const clip of [...clips].sort((a, b) => a.from - b.from || a.index - b.index)) {
-    const free = ends.findIndex((end) => end <= clip.from);
-    const row = free < 0 ? ends.length : free;
-    ends[row] = Math.max(clip.to, clip.from + 1);
-    rows.set(clip.index, row);
-  }
+  for (const { index, from, to } of clips.toSorted((a, b) => a.from - b.from))
+    rows.set(index, rowOf(from, Math.max(to, from + 1)));
   return clips.map((clip) => ({ ...clip, row: rows.get(clip.index) ?? 0 }));
 }
 

@@ -7,6 +7,7 @@ import { operationText, resultText } from '../../../core/model/trace/operation-t
 import { answered, invoked } from '../../../core/model/trace/operations.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId, Operation } from '../../../core/model/trace/trace-event.ts';
+import { stacker } from './stacker.ts';
 
 export interface Interval {
   /** Index into the trace's operations. */
@@ -79,15 +80,9 @@ export function callsOf(trace: Trace, before?: KnownCalls): KnownCalls {
 }
 
 function stack({ from, to }: Columns): Pick<Calls, 'row' | 'rows'> {
-  const row = new Uint8Array(from.length);
-  const ends: TrueTime[] = [];
-  from.forEach((at, place) => {
-    let free = 0;
-    while (free < MAX_ROWS - 1 && (ends[free] ?? 0) > at) free += 1;
-    ends[free] = Math.max(ends[free] ?? 0, to[place] ?? 0);
-    row[place] = free;
-  });
-  return { row, rows: Math.max(ends.length, 1) };
+  const rowOf = stacker(MAX_ROWS);
+  const row = new Uint8Array(from.length).map((_, place) => rowOf(from[place] ?? 0, to[place] ?? 0));
+  return { row, rows: row.reduce((last, one) => Math.max(last, one), 0) + 1 };
 }
 
 /**

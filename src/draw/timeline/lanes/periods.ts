@@ -1,5 +1,6 @@
 /** The periods that a protocol declares, as bars at their lanes. */
 
+import { group } from 'd3';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { LanePeriod } from '../../../core/sim/protocol/presentation.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
@@ -11,6 +12,7 @@ import { smallFont } from '../axes/rows.ts';
 import { shown, xOf } from '../axes/scale.ts';
 import { spansOutside } from './lane-spans.ts';
 import { drawSpanWords, laneHue, type RibbonInput } from './ribbons.ts';
+import { stacker } from './stacker.ts';
 
 export interface Periods {
   readonly all: readonly LanePeriod[];
@@ -64,11 +66,7 @@ export function drawPeriods(
 }
 
 function stack(periods: readonly LanePeriod[]): readonly (readonly LanePeriod[])[] {
-  const levels: LanePeriod[][] = [];
-  for (const period of periods.toSorted((a, b) => a.from - b.from)) {
-    const free = levels.find((level) => (level.at(-1)?.until ?? 0) <= period.from);
-    if (free === undefined) levels.push([period]);
-    else free.push(period);
-  }
-  return levels;
+  const rowOf = stacker();
+  const inOrder = periods.toSorted((a, b) => a.from - b.from);
+  return [...group(inOrder, ({ from, until }) => rowOf(from, until)).values()];
 }
