@@ -7,7 +7,6 @@ import { abridged } from '../../../core/base/words.ts';
 import { isRemark, listedIn } from '../../../core/model/mark.ts';
 import { stampOf } from '../../../core/model/trace/logical-clock.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
-import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { localLine, strokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
 import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
@@ -19,6 +18,7 @@ import { withNames } from '../../../story/names.ts';
 import { writtenTitle } from '../../../story/title.ts';
 import { wallsOf } from '../../timeline/faults/walls.ts';
 import { joinLabels } from '../../timeline/labels/step-labels.ts';
+import { laneSpansOf } from '../../timeline/lanes/lane-spans.ts';
 import type { DiagramChoices } from './choices.ts';
 import { chosenFlights, joinedEvents, stepWords } from './chosen-events.ts';
 import type { Arrow, Content, Dot, Pointer, Remark, Words } from './content.ts';
@@ -119,19 +119,10 @@ function numberedName(lanes: readonly Words[], lane: number, number: number): Wo
 }
 
 function outagesOf(trace: Trace, { lanes, from, to }: DiagramChoices): Content['outages'] {
-  const stops = (id: EventId) => ['crash', 'pause'].includes(trace.kind(id));
-  const changes = trace
-    .landmarks(0, trace.countAt(to))
-    .filter((id) => stops(id) || ['restart', 'resume'].includes(trace.kind(id)));
-  return lanes
-    .flatMap((process, lane) => {
-      const ofLane = changes.filter((id) => trace.lanes[trace.lane(id)] === process);
-      const times = ofLane.map((id) => trace.at(id));
-      return ofLane.flatMap((id, index) =>
-        stops(id) ? { lane, from: trace.at(id), to: times[index + 1] ?? Infinity } : [],
-      );
-    })
-    .filter((outage) => outage.to >= from);
+  const spans = laneSpansOf(trace.prefix(trace.countAt(to))).lanes;
+  return lanes.flatMap((process, lane) =>
+    (spans[trace.lanes.indexOf(process)]?.outages ?? []).flatMap((one) => (one.to < from ? [] : { ...one, lane })),
+  );
 }
 
 /** An aside is hidden with its lanes. */
