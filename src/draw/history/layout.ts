@@ -3,6 +3,7 @@
 import { present } from '../../core/base/assert.ts';
 import type { HistoryOperation } from '../../core/check/recorded-history.ts';
 import type { Point } from '../../core/check/verdict.ts';
+import { spreadPoints } from '../diagram/space-time/spread-points.ts';
 import { stacker } from '../timeline/lanes/stacker.ts';
 
 export interface Box {
@@ -82,23 +83,15 @@ function withNext(boxes: readonly Omit<Box, 'next'>[]): readonly Box[] {
     .toReversed();
 }
 
-/** Puts each linearization point in the middle of its valid interval, so that ticks rarely overlap. */
 export function ticksOf(
   order: readonly Point[],
   operations: readonly HistoryOperation[],
   end: number,
 ): readonly Tick[] {
-  const latest: number[] = [];
-  let limit = end;
-  for (let place = order.length - 1; place >= 0; place -= 1) {
-    limit = Math.min(limit, operations[order[place]?.operation ?? -1]?.return ?? end);
-    latest[place] = limit;
-  }
-  return order.map(({ operation, at }, place) => ({
-    index: operation,
-    place: place + 1,
-    at: (at + Math.max(at, latest[place] ?? at)) / 2,
-  }));
+  const points = spreadPoints(
+    order.map(({ operation, at }) => ({ from: at, to: Math.max(at, operations[operation]?.return ?? end) })),
+  );
+  return order.map(({ operation, at }, place) => ({ index: operation, place: place + 1, at: points[place] ?? at }));
 }
 
 /** The boxes visible in [from, to]. If there are more than `most`, returns an even sample plus those in `kept`. */

@@ -42,6 +42,14 @@ describe('the lanes of a history', () => {
     );
   });
 
+  it('keep the ticks of operations apart that begin and end together', () => {
+    const operations = ['A', 'B', 'C'].map(
+      (client): Operation => ({ client, op: 'read', key: 'x', invoke: 0, return: 40, result: null, status: 'ok' }),
+    );
+    const { order } = checkHistory(operations, { model: 'linearizable' });
+    expect(ticksOf(order, operations, 41).map(({ at }) => at)).toEqual([10, 20, 30]);
+  });
+
   it('show only what lies in view', () => {
     const at = (invoke: number): Operation => ({
       ...{ client: 'C1', op: 'read', key: 'x', invoke, return: invoke + 5, result: null, status: 'ok' },

@@ -1,10 +1,11 @@
 /** Draws a diagram's bars, with the points at which they take effect or with those that contradict each other. */
 
-import { boundsOf, boxAt, clamp, padded } from '../../../core/base/geometry.ts';
+import { boundsOf, boxAt, type Point, padded } from '../../../core/base/geometry.ts';
 import { soft } from '../../colors.ts';
 import { line, rect, type Shape } from '../../shapes.ts';
 import { hueOf } from './content.ts';
 import type { Layout } from './layout.ts';
+import { spreadPoints } from './spread-points.ts';
 
 const RADIUS = 6;
 const NO_SIZE = { width: 0, height: 0 };
@@ -29,18 +30,11 @@ export function drawBars(layout: Layout, count: number): readonly Shape[] {
   return [...bars, ...ticks];
 }
 
-/** With time along x. Each point is inside its bar and after the one before. Those with one deadline share the room. */
-export function pointsOf({ dots, content, unturned }: Layout): readonly { readonly x: number; readonly y: number }[] {
+/** With time along x. */
+function pointsOf({ dots, content, unturned }: Layout): readonly Point[] {
   const bars = (content.order?.points ?? []).flatMap((index) => {
     const [start, end] = [dots[index], dots[dots[index]?.barTo ?? -1]];
-    return start && end ? { ...unturned(start), end: unturned(end).x } : [];
+    return start && end ? { from: unturned(start).x, to: unturned(end).x, y: unturned(start).y } : [];
   });
-  const deadlines = bars.map((_, index) => Math.min(...bars.slice(index).map(({ end }) => end)));
-  let last = -Infinity;
-  return bars.map(({ x, y, end }, index) => {
-    const [earliest, deadline = end] = [Math.max(x, last), deadlines[index]];
-    const sharing = deadlines.slice(index).filter((one) => one === deadline).length;
-    last = clamp(earliest + (deadline - earliest) / (sharing + 1), x, end);
-    return { x: last, y };
-  });
+  return spreadPoints(bars).map((x, index) => ({ x, y: bars[index]?.y ?? 0 }));
 }
