@@ -146,6 +146,12 @@ describe('the phases form', () => {
     expect(defectsOf(run, Object.values(SIZES), momentTimes(run), { figure: 'phases' })).toEqual([]);
   });
 
+  it('dashes a pause that a crash ends', () => {
+    const run = runText('pbft duration=1s\n@10ms C1 write x\n@25ms..900ms pause S2\n@60ms crash S2');
+    const lanes = look(run, 100).picture.ground.filter(({ kind }) => kind === 'path');
+    expect(lanes.filter(({ stroke, dash }) => stroke === 'fault' && dash)).toHaveLength(2);
+  });
+
   it('takes its bands as plain data', () => {
     const phases = { bands: { Vote: { title: 'ballot', needs: 3 } } };
     expect(checkScene({ phases }, ['S1']).ok).toBe(true);

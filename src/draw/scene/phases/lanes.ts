@@ -99,7 +99,7 @@ export interface Drawn extends Pick<Picture, 'handles'> {
   readonly labels: readonly Shape[];
 }
 
-/** A lane is dashed while its process is down. */
+/** A lane is dashed while its process is crashed or paused. */
 export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied: Occupied): Drawn {
   const { run, world } = story.input;
   const { trace } = run;
@@ -113,7 +113,9 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
   const down = { stroke: 'fault', strokeWidth: 1.4, dash: '3 6', opacity: 0.7 } as const;
   const ground = [{ x: grid.left }, ...changes].map(({ x }, index) => {
     const next = changes[index];
-    const isDown = next ? next.kind === 'restart' || next.kind === 'resume' : world.processes[lane]?.status !== 'up';
+    // A crash can end a pause.
+    const hasStopped = changes[index - 1]?.kind === 'pause' || next?.kind === 'restart' || next?.kind === 'resume';
+    const isDown = next ? hasStopped : world.processes[lane]?.status !== 'up';
     return line(horizontal(y, x, next?.x ?? grid.size.width - 4), isDown ? down : up);
   });
   const symbols = changes
