@@ -10,7 +10,8 @@ export function spreadPoints(spans: readonly { readonly from: number; readonly t
     deadlines[index] = Math.min(...deadlines.slice(index, index + 2));
   let last = -Infinity;
   return spans.map(({ from, to }, index) => {
-    const [earliest, deadline = to] = [Math.max(from, last), deadlines[index]];
+    const earliest = Math.max(from, last);
+    const deadline = deadlines[index] ?? to;
     const sharing = bisectRight(deadlines, deadline) - index;
     last = clamp(earliest + (deadline - earliest) / (sharing + 1), from, to);
     return last;
