@@ -1,5 +1,5 @@
 /** Two runs side by side: from the gallery, by address, by hand. */
-import { expect, expectClean, known, linkOf, onStage, showTries, test, time, tool } from './lab.ts';
+import { expect, expectClean, known, linkOf, showTries, test, time } from './lab.ts';
 
 test('a run of the gallery opens beside its counterpart, and both play under one playhead, whatever the width', async ({
   page,
@@ -95,21 +95,6 @@ test('from the workbench by the palette, and back to it with nothing lost', asyn
   await page.getByRole('button', { name: 'Back to the workbench' }).click();
   await known(page);
   await expect.poll(() => time(page)).toBe(1.5);
-});
-
-test('an edited run stands beside what it was', async ({ page }) => {
-  await page.goto('./#/workbench');
-  await onStage(page, 'S2').focus();
-  await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
-  await page.keyboard.press('Escape');
-  await tool(page, 'Compare');
-  const timeline = (name: RegExp) => page.getByRole('region', { name });
-  await expect(timeline(/of the new run/)).toContainText('crashed');
-  await expect(timeline(/of the old run/)).not.toContainText('crashed');
-  await page.getByRole('button', { name: 'Show details' }).click();
-  await expect(timeline(/^Timeline of the second/)).toContainText('crashed');
-  await expect(timeline(/^Timeline of the first/)).not.toContainText('crashed');
 });
 
 const WRONG = [

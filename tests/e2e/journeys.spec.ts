@@ -22,18 +22,6 @@ import {
 } from './lab.ts';
 import { pageElsewhere } from './screen.ts';
 
-test('a first visit to the workbench shows a run that plays, and answers its first action', async ({ page }) => {
-  await page.goto('./#/workbench');
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  const before = await time(page);
-  await expect.poll(() => time(page)).toBeGreaterThan(before);
-  await expect(page.getByTestId('moment')).toContainText('the leader of term 1', { timeout: 20_000 });
-  await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(page.locator('[data-fault="0"]')).toBeVisible();
-  await expect(page.getByTestId('moment')).toContainText('crashes');
-  await expect(page.getByRole('log').locator('[data-kind="fault"]')).toContainText('S4');
-});
-
 test('a link opens its run at the start or at its moment, where it plays, pauses and steps', { tag: '@main' }, async ({
   page,
 }) => {

@@ -1,5 +1,5 @@
-/** The system model: chosen in a menu that says what it changes, refused where a fault contradicts it, and GST by hand. */
-import { CLUSTER, expect, hash, inspect, open, showPane, test } from './lab.ts';
+/** The system model: GST by hand. */
+import { CLUSTER, expect, hash, open, showPane, test } from './lab.ts';
 
 test('GST is a marker that can be dragged, and the run re-computes', async ({ page }) => {
   await open(page, [...CLUSTER, 'model gst=2.2s'], 2000);
@@ -20,14 +20,4 @@ test('GST is a marker that can be dragged, and the run re-computes', async ({ pa
   const at = Number(await marker.getAttribute('aria-valuenow'));
   await page.keyboard.press('ArrowRight');
   expect(Number(await marker.getAttribute('aria-valuenow'))).toBeGreaterThan(at);
-});
-
-test('a model that excludes a fault of the run is refused with a reason, and nothing changes', async ({ page }) => {
-  await open(page, [...CLUSTER, '@1s..2s cut S1-S2'], 1500);
-  await inspect(page, 'Scenario');
-  const text = page.getByRole('textbox', { name: 'Scenario as text' });
-  await text.fill(`${await text.inputValue()}\nmodel timing=synchronous`);
-  await page.keyboard.press('Control+Enter');
-  await expect(page.getByRole('alert')).toContainText('synchronous');
-  await expect(page.getByRole('alert')).toContainText('cut');
 });

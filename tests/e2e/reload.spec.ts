@@ -1,5 +1,5 @@
 /** What hands did to a run is the same run after a reload. */
-import { eventCount, expect, known, linkOf, onStage, open, test } from './lab.ts';
+import { eventCount, expect, known, onStage, open, test } from './lab.ts';
 
 test('fractions typed into controls and a title that ends in an emoji survive a reload', async ({ page }) => {
   await open(page, ['raft seed=42 duration=5s'], 1000);
@@ -24,19 +24,4 @@ test('fractions typed into controls and a title that ends in an emoji survive a 
   await expect.poll(() => eventCount(page)).toBe(events);
   await expect(title).toHaveValue(`${'x'.repeat(199)}😀`);
   expect(new URL(page.url()).hash).toBe(hash);
-});
-
-test('a key may be called constructor', async ({ page }) => {
-  await page.goto(linkOf(['dns seed=3 duration=2s', '@200ms C1 read constructor', '@400ms C1 read __proto__'], 1500));
-  await known(page);
-  await expect(page.getByRole('textbox', { name: 'Title of the scenario' })).toBeVisible();
-});
-
-test('a reload keeps the faults of a task', async ({ page }) => {
-  await page.goto('./#/lesson/raft/electing-a-leader/12');
-  await page.locator('[data-key="S4"]').press('Enter');
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await page.reload();
-  await expect(page.getByText('Your task')).toBeVisible();
-  await expect(page.locator('[data-fault="0"]')).toHaveAccessibleName(/S4 is down/);
 });

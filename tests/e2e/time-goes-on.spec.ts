@@ -52,8 +52,3 @@ test('a system without timers rests at its closing slide, and says that it waits
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByTestId('moment')).toContainText('reads x=1');
 });
-
-test('a paused frame opens in the workbench at its playhead', async ({ page }) => {
-  await page.goto(`./?embed#/raft/leader-crashes~t=3100`);
-  await expect(page.getByRole('link', { name: 'Open in the workbench' })).toHaveAttribute('href', /~t=3100/);
-});

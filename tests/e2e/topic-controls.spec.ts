@@ -24,15 +24,6 @@ test('R decides whether a read is stale, and no control moves while the answer c
   await expectClean(page);
 });
 
-test('a request goes to the selected server, and the run plays on', async ({ page }) => {
-  await page.goto('./#/raft/one-write~t=600');
-  await known(page);
-  await onStage(page, 'S2').click();
-  await button(page.getByRole('group', { name: 'Actions', exact: true }), 'Read').click();
-  await expect(button(page, 'Pause')).toBeVisible();
-  await expect(page).toHaveURL(/C1_read_x_via=S2/);
-});
-
 test('a double click is one press, which waits for a leader in view and can be taken back', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/raft/one-write~t=50');

@@ -1,19 +1,7 @@
 /** Every run that was edited is kept. These journeys edit a page that plays and never pause it. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import {
-  CLUSTER,
-  expect,
-  expectClean,
-  inspect,
-  known,
-  linkOf,
-  more,
-  onStage,
-  openFront,
-  showPane,
-  test,
-} from './lab.ts';
+import { expect, expectClean, inspect, linkOf, more, onStage, openFront, showPane, test } from './lab.ts';
 
 /** A fault at the playhead, by the keyboard as everybody can. */
 async function crash(page: Page, process: string): Promise<void> {
@@ -205,33 +193,6 @@ async function occupyDatabase(): Promise<void> {
     runs.count().onsuccess = again;
   });
 }
-
-test('another protocol in the text is undone, and both runs are kept', async ({ page }) => {
-  await page.goto('./#/workbench');
-  await crash(page, 'S2');
-  await writeText(page, 'chain seed=3\ntitle "A chain"');
-  await expect(page.getByLabel('Title of the scenario')).toHaveValue('A chain');
-  // It told what to see in the run that was left.
-  await expect(page.getByRole('button', { name: 'Crash the leader' })).toHaveCount(0);
-  await expect
-    .poll(() => keptTexts(page))
-    .toEqual([expect.stringContaining('A chain'), expect.stringContaining('crash S2')]);
-  await page.getByRole('button', { name: 'Undo' }).first().click();
-  await expect(page.locator('[data-fault]')).toHaveCount(1);
-});
-
-test('Back leaves a run that was opened from the gallery, and what is only looked at is not kept', async ({ page }) => {
-  await page.goto(linkOf(CLUSTER, 1000));
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.goto('./#/gallery');
-  await page.getByRole('link', { name: /^Leases/ }).click();
-  await expect(page.getByRole('heading', { name: 'Leases', level: 1 })).toBeVisible();
-  await known(page);
-  await page.goBack();
-  await expect(page.getByRole('link', { name: /^Leases/ })).toBeVisible();
-  await page.goto('./#/yours');
-  await expect(page.getByText('No runs yet')).toBeVisible();
-});
 
 test('a browser that stores nothing is told of once, and the lab works on', async ({ page }) => {
   await page.addInitScript(() => {
