@@ -1,3 +1,4 @@
+import { everyOther } from '../support/run-count.ts';
 import {
   CLUSTER,
   expect,
@@ -53,11 +54,11 @@ test('axe finds nothing in the dialogs, nor in the menu of the system model, wha
     await expect(page.getByRole('dialog')).toBeHidden();
   }
 
-  for (const [width, height] of [
+  for (const [width, height] of everyOther([
     [390, 844],
     [720, 450],
     [1024, 768],
-  ] as const) {
+  ] as const)) {
     await page.setViewportSize({ width, height });
     await expect(page.getByTestId('time')).toHaveText('1.800 s');
     await openSettings(page);

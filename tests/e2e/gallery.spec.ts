@@ -1,5 +1,7 @@
 /** The first run of every protocol: the same run as in Node, pictures that can be read, and axe finds nothing. */
+
 import type { Page } from '@playwright/test';
+import { everyOther } from '../support/run-count.ts';
 import { protocols } from './catalog.ts';
 import { eventCount, expect, expectClean, figureList, known, showFigure, showPane, test } from './lab.ts';
 import { flawsOfPictures } from './pictures.ts';
@@ -48,7 +50,7 @@ async function look(page: Page, { id, runs, first }: (typeof protocols)[number])
   }
   expect.soft(words, `the words that were looked at in the figures of ${id}`).toBeGreaterThan(0);
   await expectClean(page, '[aria-label="Figure"]');
-  for (const { width, height } of place % 4 === 0 ? SIZES : []) {
+  for (const { width, height } of place % 4 === 0 ? everyOther(SIZES, place % 8 === 0) : []) {
     await page.setViewportSize({ width, height });
     expect.soft((await flawsOfPictures(page)).flaws, `${id}, ${width} × ${height}`).toEqual([]);
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);

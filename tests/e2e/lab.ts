@@ -1,5 +1,6 @@
 /** What every journey needs: a page that complains about its console, and ways to reach parts of the lab. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { IS_SAMPLE } from '../support/run-count.ts';
 import { objections } from './axe.ts';
 import { linkOf } from './links.ts';
 import { test as base } from './warm-tab.ts';
@@ -160,14 +161,23 @@ export async function hash(page: Page): Promise<string> {
   return digest ?? '';
 }
 
-/** Axe finds nothing to object to, in both themes; `within`: only there, where the page around it was looked at in both before. */
+/**
+ * Axe finds nothing to object to, in both themes. CI's sample has the dark theme only in the main journeys.
+ * `within`: only there and in one theme, where the page around it was looked at before.
+ */
 export async function expectClean(page: Page, within?: string): Promise<void> {
   expect(await objections(page, { within })).toEqual([]);
-  if (within !== undefined) return;
+  if (within !== undefined || (IS_SAMPLE && !test.info().tags.includes('@main'))) return;
   // Another theme changes colours and nothing else.
-  await page.emulateMedia({ colorScheme: 'dark' });
+  await showTheme(page, 'dark');
   expect(await objections(page, { rule: 'color-contrast' })).toEqual([]);
-  await page.emulateMedia({ colorScheme: 'light' });
+  await showTheme(page, 'light');
+}
+
+/** The page learns of the system's theme with its next frame. Axe would see half of each theme. */
+export async function showTheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
+  await page.emulateMedia({ colorScheme });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
 }
 
 /** The cards of the gallery are made alike, and axe takes long to look at each: those of one search stand for all. */

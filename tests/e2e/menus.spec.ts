@@ -7,10 +7,13 @@ import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('button', { name });
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-])
+for (const viewport of everyOther(
+  [
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ],
+  false,
+))
   test(`a row leaves its target and the sentence's process free at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.goto('./#/raft/start-up~moment=6');

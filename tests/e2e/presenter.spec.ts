@@ -1,6 +1,8 @@
 /** A run on the wall: large words, a clicker, a dark screen, a QR code, notes in a second window, and hands that still hit. */
+
 import type { Locator, Page } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
+import { everyOther } from '../support/run-count.ts';
 import { expect, expectClean, known, onStage, open, test, time, tool } from './lab.ts';
 
 test.use({ viewport: { width: 1024, height: 768 } });
@@ -242,11 +244,15 @@ const SIX_FAULTS = [
   '@5s..5500ms crash S5',
 ];
 
-for (const [width, height] of [
-  [1024, 768],
-  [1366, 768],
-  [1920, 1080],
-] as const)
+// The sample has the smallest screen.
+for (const [width, height] of everyOther(
+  [
+    [1366, 768],
+    [1024, 768],
+    [1920, 1080],
+  ] as const,
+  false,
+))
   test(`all text of an edited run has 20 px at ${width} × ${height}, and nothing covers or moves its picture`, async ({
     page,
   }) => {

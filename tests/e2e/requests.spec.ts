@@ -1,5 +1,7 @@
 /** What the user orders happens, or the page says so. */
+
 import type { Page } from '@playwright/test';
+import { everyOther } from '../support/run-count.ts';
 import { expect, expectClean, known, onStage, open, pressLastMoment, showPane, skipToResult, test } from './lab.ts';
 
 const RAFT = ['raft clients=2 seed=42 duration=3s', '@500ms C1 write x=1'];
@@ -33,7 +35,7 @@ for (const pane of ['Figure', 'Timeline'] as const)
     await expect(page).not.toHaveURL(/C2_read/);
   });
 
-for (const width of [1366, 390])
+for (const width of everyOther([1366, 390], false))
   test(`${width} px: the page says that a read was not sent, and sends it`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await open(page, [...RAFT, 'when "step role role=leader on S3" C2 read x'], 1000);
@@ -101,10 +103,10 @@ test('six faults keep their words, on the page and in a presentation', async ({ 
   await expect.poll(clashes).toEqual(faults.map(() => false));
 });
 
-for (const viewport of [
+for (const viewport of everyOther([
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
-])
+]))
   test(`fourteen faults can be pressed below both views, ${viewport.width} px wide`, async ({ page }) => {
     const faults = Array.from(
       { length: 14 },

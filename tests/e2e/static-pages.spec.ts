@@ -77,10 +77,10 @@ test('an early press opens its menu, and the title leaves with the page', async 
 test.describe('the front page in index.html', () => {
   const button = (page: Page, within: string, name: string) => page.locator(within).getByRole('button', { name });
 
-  for (const [width, height] of [
+  for (const [width, height] of everyOther([
     [1366, 768],
     [390, 844],
-  ] as const)
+  ] as const))
     test(`has its parts where the lab has them, ${width} px wide`, async ({ page }) => {
       await page.setViewportSize({ width, height });
       const takeOver = await openStatic(page, './');

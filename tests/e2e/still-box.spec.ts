@@ -1,7 +1,7 @@
 /** The box in which the figure is drawn keeps its place and size through edits and a reload. */
 
 import type { Page } from '@playwright/test';
-import { everyOther } from '../support/run-count.ts';
+import { everyOther, IS_SAMPLE } from '../support/run-count.ts';
 import { expect, expectClean, known, showPane, skipToResult, test } from './lab.ts';
 
 const PAGES = {
@@ -67,14 +67,15 @@ for (const viewport of [
         expect(await boxOf(page)).toEqual(box);
       });
 
-    test('the figure of a puzzle holds still', async ({ page }) => {
-      await page.goto('./#/puzzle/two-leaders');
-      const box = await boxOf(page);
-      for (const move of [/Time out/, /Crash S2/, /Let it run/]) {
-        await page.getByRole('button').filter({ hasText: move }).first().click();
-        expect(await boxOf(page)).toEqual(box);
-      }
-    });
+    if (!IS_SAMPLE || viewport.width < 500)
+      test('the figure of a puzzle holds still', async ({ page }) => {
+        await page.goto('./#/puzzle/two-leaders');
+        const box = await boxOf(page);
+        for (const move of [/Time out/, /Crash S2/, /Let it run/]) {
+          await page.getByRole('button').filter({ hasText: move }).first().click();
+          expect(await boxOf(page)).toEqual(box);
+        }
+      });
   });
 
 test('undoing all changes is not answered as an edit', async ({ page }) => {

@@ -1,7 +1,7 @@
 /** What is typed and not finished outlasts its tab, and files have what the page shows. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectClean, inspect, onStage, test, tool } from './lab.ts';
+import { expect, expectClean, inspect, onStage, showTheme, test, tool } from './lab.ts';
 
 const FETCHED = { timeout: 30_000 };
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code' });
@@ -100,7 +100,7 @@ test('a text, a rule, half an answer and a grading table are there on the next v
   await page.getByRole('button', { name: /^Delete Rule/ }).click();
   await button(page, 'Undo').click();
   await page.setViewportSize({ width: 390, height: 800 });
-  await page.emulateMedia({ colorScheme: 'dark' });
+  await showTheme(page, 'dark');
   await expectClean(page);
   await page.setViewportSize({ width: 1280, height: 800 });
   const open = async (name: RegExp) => {
