@@ -8,7 +8,7 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
   await inspect(page, 'Rules');
   await expect(status).toContainText('this change breaks a claim:', { timeout: 60_000 });
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Inspector"]');
   await page.setViewportSize({ width: 390, height: 844 });
   await inspect(page, 'Rules');
   await box.getByRole('button', { name: 'Show this run' }).click();

@@ -5,7 +5,7 @@ test.use({ viewport: { width: 1024, height: 768 }, permissions: ['clipboard-read
 
 const copied = 'navigator.clipboard.readText()';
 
-test('the wall has a pen, the question as text, and a code that opens this very step', async ({ page }, info) => {
+test('the wall has a pen, the question as text, and a code that opens this very step', async ({ page }) => {
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/10');
   await expect(page.getByRole('complementary', { name: /^Lesson/ })).toBeVisible();
   await page.keyboard.press('l');
@@ -24,7 +24,6 @@ test('the wall has a pen, the question as text, and a code that opens this very 
   const stroke = await drawn.locator('path').boundingBox();
   expect(stroke.x + stroke.width / 2 - area.x).toBeCloseTo(300, 0);
   expect(stroke.y + stroke.height / 2 - area.y).toBeCloseTo(140, 0);
-  await page.screenshot({ path: info.outputPath('pen.png') });
   await page.keyboard.press('q');
   await expect(page.getByRole('dialog', { name: 'QR code of the link' })).toContainText(
     '#/lesson/two-phase-commit/all-or-nothing/10',
@@ -44,7 +43,7 @@ test('the wall has a pen, the question as text, and a code that opens this very 
   await expect(wall).toHaveCount(0);
 });
 
-test('answers that are handed in as links make a table of the class', async ({ page: learner, context }, info) => {
+test('answers that are handed in as links make a table of the class', async ({ page: learner, context }) => {
   await learner.goto('./#/lesson/two-phase-commit/all-or-nothing/10');
   const lesson = learner.getByRole('complementary', { name: /^Lesson/ });
   await lesson.getByRole('radio').first().check();
@@ -54,7 +53,6 @@ test('answers that are handed in as links make a table of the class', async ({ p
   for (const name of ['Answer', 'Next', 'Skip']) await lesson.getByRole('button', { name, exact: true }).click();
   await lesson.getByRole('button', { name: 'Hand in' }).click();
   await lesson.getByLabel('Your name').fill('Ann Lee');
-  await learner.screenshot({ path: info.outputPath('hand-in.png') });
   await lesson.getByRole('button', { name: 'Copy my answers' }).click();
   await expect(lesson.getByText('Link copied')).toBeVisible();
   const link = String(await learner.evaluate(copied));
@@ -67,8 +65,6 @@ test('answers that are handed in as links make a table of the class', async ({ p
   await answers.getByLabel('Links of answers to lessons').fill(link.replace(/answers\/.*/, 'answers/damaged'));
   await answers.getByRole('button', { name: 'Add these answers' }).click();
   await expect(answers.getByText('Damaged links: 1 of 1')).toBeVisible();
-  await answers.scrollIntoViewIfNeeded();
-  await page.screenshot({ path: info.outputPath('table.png') });
   await expectClean(page, 'html');
 });
 

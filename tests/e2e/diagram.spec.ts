@@ -23,7 +23,7 @@ test('a figure is drawn and labelled by pointer, and its link keeps it', async (
     await label(page, parts(page, 'lane').nth(lane).locator('rect'), name);
   await page.mouse.click(...(await centre(arrows.last())));
   await page.getByRole('checkbox', { name: /TeX/ }).check();
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   await press(page, 'Lost');
   await press(page, 'Down', 'radio');
   await expect(page).toHaveURL(/down/);

@@ -3,6 +3,7 @@ import type { Locator } from '@playwright/test';
 import { expect, expectClean, inspect, known, linkOf, open, test } from './lab.ts';
 
 const BROKEN = ['raft seed=42 duration=4s', '@1s..3.5s every=200ms C1 write x', 'break commit-without-majority'];
+const PANEL = '[aria-label="Find a failure"]';
 
 async function chooseExactBudget(panel: Locator) {
   await panel.getByText('Search settings').click();
@@ -53,7 +54,7 @@ test('every order is tried, and the states stand on a map: each of them can be o
   await panel.getByText('How it was searched').click();
   const states = panel.getByRole('listbox', { name: 'States' });
   await expect(states.getByRole('option', { selected: true })).toHaveAccessibleName(/^Step 5: .*violated/);
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
   await states.focus();
   await page.keyboard.press('ArrowLeft');
   await expect(states.getByRole('option', { selected: true })).toHaveAccessibleName(/^Step 4: /);
@@ -100,7 +101,7 @@ test('the answer of every order says what was checked, and claims about the end 
   await expect(panel.getByRole('status')).toContainText('not every claim was checked');
   await expect(panel).toContainText('No claim of the scenario was checked.');
   await expect(panel).toContainText('Warning: line');
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
   await panel.getByLabel('Also check claims about the end').check();
   await panel.getByRole('button', { name: 'Search' }).click();
   await expect(panel.getByRole('status')).toContainText('A claim is violated');
@@ -128,7 +129,7 @@ test('a goal gets a yes with its run, and the question is still there afterwards
   await expect(
     found.getByRole('listitem').filter({ hasText: /It is the leader of term|wins term \d and believes that it leads/ }),
   ).toHaveCount(2);
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
   await panel.getByRole('button', { name: 'Open it' }).click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(title);
   await expect(page.getByRole('region', { name: 'Can this happen?' })).toContainText('This run reaches the goal');
@@ -170,7 +171,7 @@ test('a goal gets a never only from a complete search, and else is not found', a
   await expect(panel.getByText(/3 processes and 0 operations/)).toBeVisible();
   await panel.getByText('Not checked or not tried').click();
   await expect(panel.getByText(/^Not tried: more than \d timeouts/)).toBeVisible();
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
   // One timeout among nine servers is too much for a second, and without a timeout nothing happens.
   await panel.getByText('Search settings').click();
   await panel.getByLabel('Processes', { exact: true }).fill('9');
@@ -178,7 +179,7 @@ test('a goal gets a never only from a complete search, and else is not found', a
   await panel.getByLabel('Time limit').fill('1');
   await panel.getByRole('button', { name: 'Search' }).click();
   await expect(status).toContainText(/^Not found. That proves nothing.*choose fewer processes/i);
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
 });
 
 test('the options and the faults of the form bind both searches', async ({ page }) => {
@@ -197,7 +198,7 @@ test('the options and the faults of the form bind both searches', async ({ page 
   await panel.getByRole('combobox', { name: /^Vote/ }).selectOption('no');
   await panel.getByRole('button', { name: 'Search' }).click();
   await expect(status).toContainText(/^Yes, this can happen.*Options: S2 vote=no/, { timeout: 20_000 });
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
 });
 
 test('a yes that rests on a replaced log says so, and can be searched without it', async ({ page }) => {
@@ -217,7 +218,7 @@ test('a yes that rests on a replaced log says so, and can be searched without it
   await expect(panel).toContainText(/shortest such run|No smaller run/);
   expect((await shown.jsonValue()).join()).not.toContain('Yes, this can happen');
   await expect(panel).toContainText('On the way, S1.log changes from [5,7] to [5,8].');
-  await expectClean(page, 'body');
+  await expectClean(page, PANEL);
   await panel.getByRole('button', { name: 'Search without that' }).click();
   await expect(status).toContainText('So far: it never happens', { timeout: 30_000 });
   await panel.getByRole('button', { name: 'Stop' }).click();

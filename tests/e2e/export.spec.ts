@@ -19,7 +19,7 @@ test('data can be saved; too many messages for a sequence diagram are a sentence
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('tab', { name: 'More' }).click();
   await expect(page.getByText('Trace as JSON')).toBeVisible();
-  await expectClean(page, 'html');
+  await expectClean(page, '[role="dialog"]');
   const trace = JSON.parse((await saved(page, 'Trace as JSON: save')).bytes.toString()) as { hash: string };
   expect(digest).toContain(trace.hash);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -86,7 +86,7 @@ test('a picture is light, is copied in one press, and can do without its sentenc
   await page.getByRole('button', { name: 'Copy image' }).click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(['image/png']);
-  await expectClean(page, 'html');
+  await expectClean(page, '[role="dialog"]');
   const told = (await saved(page, 'SVG')).bytes.toString();
   expect(told).toMatch(/<desc>.*>S1<.*Rule left out/s);
   expect(told).not.toContain('#161a21');

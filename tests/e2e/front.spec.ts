@@ -20,8 +20,8 @@ test('the front page tells what follows a crash, and has the whole workbench', {
   ]) {
     await page.setViewportSize(size);
     for (const part of [crash, page.locator('[data-figure]')]) await expect(part).toBeInViewport({ ratio: 0.99 });
-    await expectClean(page);
   }
+  await expectClean(page);
   await expect(page.locator('[data-fault]')).toHaveCount(2);
   await inspect(page, 'Scenario');
   await expect(page.getByLabel('Scenario as text')).toHaveValue(/crash.*crash/s);

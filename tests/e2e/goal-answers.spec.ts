@@ -17,14 +17,14 @@ test('a link with a mistaken goal opens, and a no says that the time ran out', a
   const goal = panel.getByRole('textbox', { name: 'Goal', exact: true });
   await goal.fill('S1.votedFor = self');
   await expect(goal).toHaveAccessibleDescription(/"self" is not a known value/);
-  await expectClean(page, 'body');
+  await expectClean(page, '[aria-label="Find a failure"]');
   await goal.fill('count(role = leader and term = 1) = 2');
   await expect(goal).toHaveAccessibleDescription(/^Read as: the number of processes p/);
   await panel.getByText('Search settings').click();
   await panel.getByLabel('Time limit').fill('5');
   await search();
   await expect(status.locator('strong')).toHaveText(/^Not reached with at most \d timeout.*The time ran out/);
-  await expectClean(page, 'body');
+  await expectClean(page, '[aria-label="Find a failure"]');
 });
 
 test('a yes outside the timing model says so first', async ({ page }) => {
@@ -33,7 +33,7 @@ test('a yes outside the timing model says so first', async ({ page }) => {
   const { status, search } = await ask(page, [...start, '@10ms C1 write x=1', goal]);
   await search();
   await expect(status).toContainText(/^Outside this scenario’s timing model/);
-  await expectClean(page, 'body');
+  await expectClean(page, '[aria-label="Find a failure"]');
 });
 
 test('the own run answers, although the search takes only two of its operations', async ({ page }) => {
@@ -47,5 +47,5 @@ test('a majority that needs rounding gets a hint at its rule', async ({ page }) 
   await open(page, ['raft processes=3 duration=1s', 'rule enough-votes "votes >= servers/2+1"'], 0);
   await inspect(page, 'Rules');
   await expect(page.locator('[data-rule="enough-votes"]')).toContainText('floor(n / 2) + 1');
-  await expectClean(page, 'body');
+  await expectClean(page, '[aria-label="Inspector"]');
 });

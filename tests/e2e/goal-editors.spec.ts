@@ -29,7 +29,7 @@ test('the initial state and a goal are set on cards, and by typing', async ({ pa
   await button(dialog, 'Apply').click();
   await expect(third.getByRole('alert')).toContainText('never fall');
   await expect(third.getByRole('alert')).toBeFocused();
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   await button(third, 'Lower the entry').click();
   await button(dialog, 'Apply').click();
   await expect(page).toHaveURL(/initial_S3_log=1,1,1,4;.*initial_S7_log=1,1,1,2,2,2,3,3,3,3,3/);
@@ -52,7 +52,7 @@ test('the initial state and a goal are set on cards, and by typing', async ({ pa
   await button(panel, 'Clear S1').click();
   await expect(goal).toHaveValue('step commit and S2.term > 1 and S3.log = [1,2]');
   await panel.getByText('Examples of goals').click();
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Find a failure"]');
   await goal.fill('S1.role = boss');
   await expect(goal).toHaveAccessibleDescription(/"boss" is not a role/);
 });

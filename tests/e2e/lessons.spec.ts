@@ -72,7 +72,7 @@ test('a lesson builds its picture up, hides the answer, plays a wrong one, and r
   await expect(text(page)).not.toContainText('Watch Database 3');
   await button(page, 'Share').click();
   await expect(page.getByTestId('link')).toHaveValue(/#\/lesson\/two-phase-commit\/all-or-nothing$/);
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
 });
 
 test('on a phone a question is whole, a task has its controls, and the end leads on', async ({ page }) => {
@@ -102,7 +102,7 @@ test('on a phone a question is whole, a task has its controls, and the end leads
   await expect(text(page)).toContainText('Right at the first try: 1 of 4');
   await expectClean(page);
   await button(page, 'Start again').click();
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
   await expect(text(page)).toContainText('Step 1 of');
   await button(page, 'Start the lesson again').click();

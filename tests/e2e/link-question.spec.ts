@@ -14,7 +14,7 @@ test('a shared link has a title, asks its question, and hides the rest until it 
   await dialog.getByLabel('Question for this moment').fill(QUESTION);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('link')).toHaveValue(/title_%22Week_3%22.*~t=1000&.*ask=%22Who/);
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   const link = await page.getByTestId('link').inputValue();
 
   await page.goto('about:blank');

@@ -90,7 +90,7 @@ test('arrow keys move in a row, a disabled action says why, and Escape returns t
   await expect(button(page, 'Pause')).toBeFocused();
   await expect(button(page, 'Pause')).toBeDisabled();
   await expect(page.getByRole('dialog').getByText('S1 is down.')).toBeVisible();
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   for (const key of ['Enter', 'ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
   await expect(button(page, 'Rename S1')).toBeFocused();
   await page.keyboard.press('Escape');

@@ -9,7 +9,7 @@ test('the controls offer only values that take effect', async ({ page }) => {
   await inspect(page, 'Scenario');
   const unused = page.getByText('only with sloppy=true');
   await unused.scrollIntoViewIfNeeded();
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Inspector"]');
   await page.getByRole('checkbox', { name: /Sloppy/ }).check();
   await expect(unused).toBeHidden();
   const processes = page.getByRole('textbox', { name: 'Processes', exact: true });

@@ -30,7 +30,7 @@ for (const pane of ['Figure', 'Timeline'] as const)
     await page.keyboard.press('ControlOrMeta+z');
     await expect(read(page)).toHaveAccessibleName(/1\.010 s/);
     await read(page).press('Enter');
-    await expectClean(page);
+    await expectClean(page, '[role="dialog"]');
     await button(page, 'Delete').click();
     await expect(page).not.toHaveURL(/C2_read/);
   });

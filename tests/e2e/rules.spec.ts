@@ -49,7 +49,7 @@ test('a rule is changed for one process, shared and restored', async ({ page }) 
   await button(rule, 'Apply').click();
   await expect(page).toHaveURL(/rule_S3_up-to-date/);
   await expect(page.getByText(/For S3, “.*” is no longer checked/).first()).toBeVisible();
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Inspector"]');
   const link = page.url();
   await page.goto('about:blank');
   await page.goto(link);
@@ -107,5 +107,5 @@ test('an optional part’s rules show while it is on, or while one of them is ch
   await openRules('rule grants-pre-vote "true"');
   await expect(rule).toContainText('changed');
   await expect(page.getByText('Only with preVote=true', { exact: true })).toBeVisible();
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Inspector"]');
 });

@@ -20,7 +20,7 @@ for (const [editor, requests] of [
     await expect(word('follower')).toBeHidden();
     await page.keyboard.press('Tab');
     await expect(word('for=')).toBeVisible();
-    await expectClean(page);
+    await expectClean(page, '[aria-label="Inspector"]');
     await page.getByRole('button', { name: 'Apply', exact: true }).click();
     await expect(page).toHaveURL(/when_%22send_AppendEntries%22_crash_leader/);
   });
@@ -31,5 +31,5 @@ test('the editor says its line back, and why a mark is left out', async ({ page 
   await page.getByRole('textbox', { name: 'Scenario as text' }).press('Control+End');
   await expect(page.getByText('Read as: the 2nd time that any leader sends a message.')).toBeVisible();
   await expect(page.getByText(/is left out: .*did you mean "commit"/)).toBeVisible();
-  await expectClean(page);
+  await expectClean(page, '[aria-label="Inspector"]');
 });

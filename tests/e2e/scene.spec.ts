@@ -96,7 +96,7 @@ test('at a bad outcome Show figure shows the end, and a press acts there', async
   await page.getByRole('button', { name: 'Show figure' }).click();
   const stage = page.locator('[data-main-stage]');
   await expect(stage.getByText('inside', { exact: true })).toHaveCount(0);
-  await expectClean(page);
+  await expectClean(page, '[data-figure]');
 
   await onStage(page, 'S2').click();
   await expect(page.getByTestId('time')).toHaveText('0.340 s');

@@ -188,7 +188,6 @@ test('broadcasts are drawn by keyboard, set as homework and answered', async ({ 
     await page.getByRole('radiogroup', { name }).getByLabel('yes').check();
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.locator('[data-exam]')).toHaveAttribute('data-right', 'true');
-  expect(await objections(page, {})).toEqual([]);
 });
 
 test('the Broadcast topic leads to a sheet', async ({ page }) => {

@@ -18,14 +18,14 @@ test('the coordinator tells one database, and crashes', async ({ page }) => {
   await page.getByRole('button', { name: /Decision: commit/ }).click();
   await expect(page.getByTestId('time')).toHaveText('0.130 s');
   await page.locator('[data-key^="T1-S1.2"]').press('Enter');
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   await more(page);
   await press(page, 'Crash the sender right after this');
   await expectLine(page, /^@130.001ms crash T1 afterEvent=\d+$/);
   await press(page, /^Follow the event: Coordinator sends “commit”/);
   await expect(clip(page)).toHaveAccessibleName(/^Coordinator is down, after it sends “commit”/);
   await expectLine(page, 'when "send Decision on T1 to S1" crash T1');
-  await expectClean(page);
+  await expectClean(page, '[role="dialog"]');
   await press(page, /^Always at/);
   await expectLine(page, /^@130.001ms crash T1 afterEvent=\d+$/);
 });

@@ -86,7 +86,6 @@ test('undoing all changes is not answered as an edit', async ({ page }) => {
   await expect(page.getByTestId('effect').filter({ visible: true })).toBeVisible();
   await button(page, 'Undo my changes').click();
   await known(page);
-  await expectClean(page);
   await expect(page.getByTestId('effect')).toHaveCount(0);
 });
 

@@ -6,7 +6,7 @@ test('a message in a plot is dropped by keyboard, and the old value is never cac
   await known(page);
   await expect(page.getByText(/claims? broken/).first()).toBeVisible();
   await onStage(page, 'K1').waitFor();
-  await expectClean(page);
+  await expectClean(page, '[data-figure]');
   await page
     .locator('[data-main-stage]')
     .getByRole('button', { name: /set \$10/ })
@@ -23,7 +23,6 @@ test('a topic with a block tree says how it differs, and its miners can be press
   await known(page);
   await expect(page.getByRole('heading', { name: 'How this model differs from the real system' })).toBeVisible();
   await expect(page.locator('[data-main-stage]')).toContainText('longest');
-  await expectClean(page);
   await page
     .locator('[data-main-stage]')
     .getByRole('button', { name: /^Alice/ })

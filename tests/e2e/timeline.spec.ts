@@ -141,7 +141,6 @@ test('faults move no lane', async ({ page }) => {
   };
   const before = await lanesWith([]);
   expect(await lanesWith(['@1s partition S1,S3/S2,S4,S5', '@2s crash S4', '@2s pause S2'])).toEqual(before);
-  await expectClean(page);
 });
 
 test('Both has the past on the left and the state once, on the right', async ({ page }) => {

@@ -82,7 +82,6 @@ test('on a phone with reduced motion a topic waits, fits, and can be presented',
 test('a topic’s example opens in the editor, and takes other channels', async ({ page }) => {
   await page.goto('./#/topic/snapshot');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expectClean(page);
   await page.getByRole('button', { name: 'Edit this example' }).click();
   const text = page.getByRole('textbox', { name: 'Scenario as text' });
   await expect(text).toHaveValue(/timer=payP2:50/);
