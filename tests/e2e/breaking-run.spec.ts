@@ -6,6 +6,7 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   const status = box.getByRole('status');
   const claims = page.getByTestId('claims-summary');
   await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
+  await page.getByLabel('Title of the scenario').fill('My own run');
   await inspect(page, 'Rules');
   await expect(status).toContainText('this change breaks a claim:', { timeout: 60_000 });
   await expectClean(page, '[aria-label="Inspector"]');
@@ -19,6 +20,10 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await expect(status).toContainText('The open run breaks a claim. That does not happen');
   await expect.poll(() => time(page)).toBeLessThan(1);
   await expect(page).toHaveURL(/^(?=.*keeps-vote)(?=.*crash)/);
+  await page.goto('./#/yours');
+  await expect(page.locator('a[href^="#/yours/"]')).toHaveText([/./, /My own run/]);
+  await page.goBack();
+  await expect(claims).toContainText('✗');
   await page.keyboard.press('Control+Z');
   await expect(claims).not.toContainText('✗');
   await expect(status).not.toContainText('The open run');
@@ -33,14 +38,4 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await expect(status).toContainText('Searching');
   await page.keyboard.press('Control+Shift+F');
   await expect(page.getByRole('region', { name: 'Find a failure' })).toContainText('one-vote → votedFor = none');
-});
-
-test('the run that was found is saved beside the run of the user', async ({ page }) => {
-  await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
-  await page.getByLabel('Title of the scenario').fill('My own run');
-  await inspect(page, 'Rules');
-  await page.getByRole('button', { name: 'Show this run' }).click({ timeout: 60_000 });
-  await expect(page).toHaveURL(/crash/);
-  await page.goto('./#/yours');
-  await expect(page.locator('a[href^="#/yours/"]')).toHaveText([/./, /My own run/]);
 });

@@ -305,6 +305,11 @@ test('code that no link can hold is saved as a file, and is there after a reload
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/^#\/yours\/\w+$/);
   await page.reload();
   await expect(editor(page)).toContainText(notes.slice(0, 50), FETCHED);
+
+  // Inspect opens in a run that has no Code tab.
+  await page.evaluate(() => location.assign('#/raft/leader-crashes'));
+  await page.getByRole('button', { name: 'Inspect' }).click();
+  await expect(page.getByRole('tab', { name: 'State' })).toHaveAttribute('aria-selected', 'true');
 });
 
 test('the failing run of a check gets no answer as if it were the learner’s edit', async ({ page }) => {
@@ -315,10 +320,4 @@ test('the failing run of a check gets no answer as if it were the learner’s ed
   await expect(task.getByRole('status')).toContainText('The claims hold in 3 of 20 runs', CHECKED);
   await known(page);
   await expect(page.locator('[data-answer]')).toHaveCount(0);
-});
-
-test('Inspect opens in a run that has no Code tab', async ({ page }) => {
-  await page.evaluate(() => location.assign('#/raft/leader-crashes'));
-  await page.getByRole('button', { name: 'Inspect' }).click();
-  await expect(page.getByRole('tab', { name: 'State' })).toHaveAttribute('aria-selected', 'true');
 });

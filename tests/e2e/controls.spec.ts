@@ -3,6 +3,8 @@ import { expect, expectClean, more, onStage, open, showPane, test, tool } from '
 test('a run without clients gets one, and a write, by pointer', async ({ page }) => {
   await page.goto('./#v1/raft_seed=42_clients=0_duration=1s');
   await tool(page, 'Add or remove processes');
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^Add/ }).first()).toBeFocused();
   await page.getByRole('button', { name: 'Add client C1' }).click();
   await page.getByRole('button', { name: 'write x=1' }).click();
   await onStage(page, 'C1').press('Enter');

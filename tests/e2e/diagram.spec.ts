@@ -115,7 +115,9 @@ test('a figure is drawn by keyboard', async ({ page }) => {
   await expect(receipt).toBeFocused();
 });
 
-test('a long run opens around its fault, and its span is dragged', async ({ page }) => {
+test('a long run opens around its fault, its span is dragged, and one that is too long is refused', async ({
+  page,
+}) => {
   await page.goto('./#/raft/leader-crashes~t=0');
   await tool(page, 'Diagram');
   await expect.poll(async () => (await names(page, 'dot')).join()).toMatch(/crash.*leader/);
@@ -134,6 +136,17 @@ test('a long run opens around its fault, and its span is dragged', async ({ page
   await expect.poll(count).toBe(dragged);
   await page.reload();
   await expect.poll(count).toBe(dragged);
+
+  await press(page, 'Options');
+  await press(page, 'Whole run');
+  await page.getByRole('checkbox', { name: 'Routine ones too' }).check();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('img', { name: /Choose a shorter span/ })).toBeVisible();
+  await press(page, '16 messages from the playhead');
+  await expect(page.getByText(/^\d\d of \d+ messages/)).toBeVisible();
+  await expectClean(page, '[data-figure]');
+  await press(page, 'Figure', 'radio');
+  await expect(page.locator('[data-key="S1"]')).toBeVisible();
 });
 
 test('a run that plays towards its span shows the whole of it meanwhile', async ({ page }) => {
@@ -157,21 +170,6 @@ test('a frame and an arrow that is not a message are dragged, labelled and delet
   await expect(parts(page, 'pointer')).toHaveAccessibleName(/causes/);
   await parts(page, 'pointer').press('Delete');
   await expect(parts(page, 'pointer')).toHaveCount(0);
-});
-
-test('a span that is too long asks for a shorter one, and says how much it shows', async ({ page }) => {
-  await page.goto('./#/raft/leader-crashes~t=0');
-  await tool(page, 'Diagram');
-  await press(page, 'Options');
-  await press(page, 'Whole run');
-  await page.getByRole('checkbox', { name: 'Routine ones too' }).check();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('img', { name: /Choose a shorter span/ })).toBeVisible();
-  await press(page, '16 messages from the playhead');
-  await expect(page.getByText(/^\d\d of \d+ messages/)).toBeVisible();
-  await expectClean(page);
-  await press(page, 'Figure', 'radio');
-  await expect(page.locator('[data-key="S1"]')).toBeVisible();
 });
 
 test.describe('on a phone', () => {

@@ -1,5 +1,5 @@
 /** Each page, tool and setting is offered in one place. */
-import { expect, expectClean, inspect, known, open, openFront, siteMenu, test } from './lab.ts';
+import { expect, expectClean, inspect, known, open, siteMenu, test } from './lab.ts';
 
 test('the menus of a run have its tools, and lead to the other pages', async ({ page }) => {
   await page.goto('./#/raft/start-up~t=10000');
@@ -26,13 +26,6 @@ test('the menus of a run have its tools, and lead to the other pages', async ({ 
   await page.keyboard.press('Escape');
   await siteMenu(page, 'Practice');
   await expect(page.getByRole('heading', { name: 'Practice' })).toBeVisible();
-});
-
-test('the front page lists each main page once below its run, and has one search', async ({ page }) => {
-  await openFront(page);
-  for (const name of [/^Topics/, /^Courses/, /^Practice/, /^Puzzles/, /^Famous failures/, /^Manual/])
-    await expect(page.getByRole('main').getByRole('link', { name })).toHaveCount(1);
-  await expect(page.getByLabel(/^Search/)).toHaveCount(1);
 });
 
 test('a flaw of own code is switched in Rules, and the seed stands beside the delay', async ({ page }) => {

@@ -22,11 +22,11 @@ function flick(page: Page, clientX: number, end: 'pointerup' | 'pointercancel') 
 }
 
 for (const pane of ['Figure', 'Timeline'] as const)
-  for (const edge of ['left', 'right'] as const)
-    test(`${pane}: a clip's ${edge} end is under the pointer at once, and stays on release`, async ({ page }) => {
-      await open(page, RUN, 1500);
-      await showPane(page, pane);
-      const before = await clip(page).getAttribute('aria-label');
+  test(`${pane}: each end of a clip is under the pointer at once, and stays on release`, async ({ page }) => {
+    await open(page, RUN, 1500);
+    await showPane(page, pane);
+    const before = await clip(page).getAttribute('aria-label');
+    for (const edge of ['left', 'right'] as const) {
       for (const end of ['pointercancel', 'pointerup'] as const) {
         await clip(page).hover();
         const { x, y, width } = await clip(page).boundingBox();
@@ -43,4 +43,6 @@ for (const pane of ['Figure', 'Timeline'] as const)
       }
       await page.keyboard.press('ControlOrMeta+z');
       await expect(clip(page)).toHaveAccessibleName(before);
-    });
+      await known(page);
+    }
+  });

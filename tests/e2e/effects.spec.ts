@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectClean,
+  hurried,
   known,
   leaders,
   more,
@@ -28,7 +29,9 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await onStage(page, 'S4').click();
   await button('Crash').click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
-  await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
+  await hurried(page, () =>
+    expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 }),
+  );
   await pressLastMoment(page);
   await expect(page.locator('[data-whole-answer]')).toContainText(
     /S4.*slower.*leader of term 2.*Before this edit: .*ms\. Now: /,
@@ -46,13 +49,6 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await expect.poll(() => time(page)).toBe(10);
   await button('Play').click();
   await expect.poll(() => time(page)).toBeGreaterThan(10);
-});
-
-test('Restart ends the clip of the crash', async ({ page }) => {
-  await open(page, ['raft duration=4s', '@1s crash S2']);
-  await onStage(page, 'S2').click();
-  await page.getByRole('button', { name: 'Restart', exact: true }).click();
-  await expect(page.locator('[data-fault]')).toHaveAttribute('aria-label', /1\.000 s to 2\.00/);
 });
 
 test('on a phone the front page answers a press, and a server says what it waits for', async ({ page }) => {

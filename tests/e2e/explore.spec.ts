@@ -10,9 +10,12 @@ async function chooseExactBudget(panel: Locator) {
   await panel.getByLabel('Only try every order').check();
 }
 
-test('a lost write is found, made small, and opened at the event that shows it', async ({ page }) => {
+test('a lost write is found, made small, opened, and saved beside the run of the user', async ({ page }) => {
   test.setTimeout(120_000);
   await open(page, BROKEN, 1000);
+  const title = page.getByLabel('Title of the scenario');
+  await title.fill('My own run');
+  await title.blur();
   await inspect(page, 'Claims');
   await page.getByRole('tabpanel').getByText('Find a failure').click();
   const panel = page.getByRole('region', { name: 'Find a failure' });
@@ -27,6 +30,11 @@ test('a lost write is found, made small, and opened at the event that shows it',
   await expect(page.getByTestId('claims-summary')).toContainText('✗');
   // Its story is still there.
   await expect(panel.getByRole('region', { name: 'What was found' })).toBeVisible();
+
+  await title.fill('The found run');
+  await title.blur();
+  await page.evaluate(() => location.assign('#/yours'));
+  await expect(page.locator('a[href^="#/yours/"]')).toHaveText([/The found run/, /My own run/]);
 });
 
 test('a search can be stopped', async ({ page }) => {
@@ -223,21 +231,6 @@ test('a yes that rests on a replaced log says so, and can be searched without it
   await expect(status).toContainText('So far: it never happens', { timeout: 30_000 });
   await panel.getByRole('button', { name: 'Stop' }).click();
   await expect(status).toContainText(/^Not reached with (no|at most \d) timeout/);
-});
-
-test('a found run opens beside its answer, and is saved beside the run of the user', async ({ page }) => {
-  await open(page, BROKEN, 0);
-  const title = page.getByLabel('Title of the scenario');
-  await title.fill('My own run');
-  await title.blur();
-  await page.keyboard.press('Control+Shift+F');
-  const panel = page.getByRole('region', { name: 'Find a failure' });
-  await panel.getByRole('button', { name: 'Search' }).click();
-  await panel.getByRole('button', { name: 'Open it' }).click({ timeout: 60_000 });
-  await title.fill('The found run');
-  await title.blur();
-  await page.evaluate(() => location.assign('#/yours'));
-  await expect(page.locator('a[href^="#/yours/"]')).toHaveText([/The found run/, /My own run/]);
 });
 
 test('the question opens from a slide, another page, a lesson, and the place that a release stored', async ({

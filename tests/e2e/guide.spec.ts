@@ -1,5 +1,5 @@
 /** The guide beside the figure. */
-import { expect, expectClean, showTries, test } from './lab.ts';
+import { expect, expectClean, hurried, showTries, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
@@ -30,7 +30,7 @@ test('a guess plays the try up to the moment that decides it, and only then show
   await card.getByRole('group').getByRole('button', { name: 'Yes' }).press('Enter');
   await expect(card.locator('[aria-live]')).toBeFocused();
   await expect(card).not.toContainText(/gets the old value|The answer is/);
-  await expect(card).toContainText('You said yes. The answer is no.', { timeout: 60_000 });
+  await hurried(page, () => expect(card).toContainText('You said yes. The answer is no.', { timeout: 60_000 }));
   await expect(page.getByTestId('time')).toHaveText('0.440 s');
   await expect(page.getByTestId('moment')).toContainText('Bob reads x=old');
   await page.locator('[data-moment]').first().click();

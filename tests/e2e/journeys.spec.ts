@@ -98,7 +98,7 @@ test('a cut link ends arrows in crosses, and a paused leader is replaced in a la
 test('a text that does not parse changes nothing; a clock is skewed with the slider, and one undo takes it back', async ({
   page,
 }) => {
-  await openAndPlaySlowly(page, CLUSTER);
+  await open(page, CLUSTER);
   const before = await eventCount(page);
   await inspect(page, 'Scenario');
   await page.getByLabel('Scenario as text').fill('raft\n@1s explode S1');

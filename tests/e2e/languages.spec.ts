@@ -5,14 +5,12 @@ import { expect, known, linkOf, onStage, test, time } from './lab.ts';
 test.describe('for a browser that prefers Spanish', () => {
   test.use({ locale: 'es-MX' });
 
-  test('the lab is in Spanish, and what has no translation is English', async ({ page }) => {
-    await page.goto('./#/raft/start-up');
+  test('the lab and a finding are in Spanish, and a protocol without a translation is marked as English', async ({
+    page,
+  }) => {
+    await page.goto('./#/raft/forget-vote');
     await expect(page.getByRole('button', { name: 'Herramientas' })).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('lang', 'es');
-  });
-
-  test('a finding is translated, and a protocol without a translation is marked as English', async ({ page }) => {
-    await page.goto('./#/raft/forget-vote');
     await page.getByTestId('claims-summary').click();
     await expect(page.getByText('S1 y S2 fueron elegidos en el mismo mandato').first()).toBeVisible();
     await expect(page.getByText('en inglés')).toHaveCount(0);
@@ -36,31 +34,26 @@ test.describe('for a browser that prefers Spanish', () => {
     await expect(page.getByRole('listitem').filter({ hasText: 'explode' })).toContainText('(en inglés)');
   });
 
-  test('a lesson loads its translation when it is opened', async ({ page }) => {
+  test('lessons, topics and questions load their translations, or are marked as English', async ({ page }) => {
     await page.goto('./#/lesson/raft/electing-a-leader');
     await expect(page.getByRole('heading', { name: 'Elegir un líder' })).toBeVisible();
-  });
 
-  test('questions load their translations, from a protocol’s folder and from the retired ones', async ({ page }) => {
-    await page.goto('./#/practice/raft/election');
-    await expect(page.getByRole('link', { name: 'Conceder un voto' })).toBeVisible();
-    await expect(page.getByText('votos hasta ahora').first()).toBeAttached();
-    await page.goto('./#/practice/vector');
-    await expect(page.getByRole('link', { name: '¿Pueden darse estos vectores?' })).toBeVisible();
-  });
-
-  test('a lesson without a translation is marked as English', async ({ page }) => {
     await page.goto('./#/lesson/tcp-flow/closed-window');
     await expect(page.getByRole('banner').getByText('en inglés')).toBeVisible();
     await expect(page.locator('[data-step-text]')).toHaveAttribute('lang', 'en');
-  });
 
-  test('a topic shows translated titles', async ({ page }) => {
     await page.goto('./#/topic/links');
     await expect(page.getByRole('heading', { name: 'Enlaces', level: 1 })).toBeVisible();
     await expect(
       page.getByRole('link', { name: 'Los enlaces fiables lo entregan todo, en orden' }).first(),
     ).toBeVisible();
+
+    // From a protocol’s folder, and from the retired ones.
+    await page.goto('./#/practice/raft/election');
+    await expect(page.getByRole('link', { name: 'Conceder un voto' })).toBeVisible();
+    await expect(page.getByText('votos hasta ahora').first()).toBeAttached();
+    await page.goto('./#/practice/vector');
+    await expect(page.getByRole('link', { name: '¿Pueden darse estos vectores?' })).toBeVisible();
   });
 
   test('the stage is exported as well-formed SVG, though a value has a control character', async ({ page }) => {

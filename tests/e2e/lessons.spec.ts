@@ -181,11 +181,6 @@ test('questions are answered by pressing a process, a link, an event; a shown so
   await expect(text(page)).toContainText('You looked at a solution, so the task earns no points.');
 });
 
-test('a lesson of no such name says so and loses nothing', async ({ page }) => {
-  await page.goto('./#/lesson/raft/no-such-lesson');
-  await expect(page.getByTestId('problems')).toContainText('there is no lesson called');
-});
-
 test('a picture shows what the step speaks of, and not the answer', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const picture = page.locator('[data-figure]');
@@ -208,10 +203,13 @@ test('a picture shows what the step speaks of, and not the answer', async ({ pag
   }
 });
 
-test('a solved task goes to the moment that decides it', async ({ page }) => {
+test('a solved task goes to the moment that decides it, and a lesson of no such name says so', async ({ page }) => {
   await page.goto('./#/lesson/raft/electing-a-leader/12');
   await page.getByRole('button', { name: 'Show a solution' }).click();
   await expect(page.getByRole('button', { name: /^S\d, leader,/ })).toHaveCount(2);
+
+  await page.goto('./#/lesson/raft/no-such-lesson');
+  await expect(page.getByTestId('problems')).toContainText('there is no lesson called');
 });
 
 const ONLY_FAULTS = `lesson: Only faults

@@ -30,6 +30,14 @@ test('the manual is found by key, searched, followed, and its example opened', a
   await expect(page).toHaveURL(/#v1\/raft_seed=42;.*partition/);
   await page.goBack();
   await expect(example).toBeInViewport();
+
+  // An unknown heading opens its page, and the corrected results are in the changelog.
+  await page.goto('./#/manual/faults~no-such-heading');
+  await expect(page.getByRole('heading', { name: 'Faults', exact: true })).toBeFocused();
+  await page.goto('./#/manual/corrected-results~traces');
+  await expect(page.getByRole('heading', { name: 'Changelog' })).toBeFocused();
+  await page.getByRole('link', { name: 'changes between releases' }).click();
+  await expect(page.getByRole('heading', { name: 'Compatibility' })).toBeFocused();
 });
 
 test('the editor opens the code API beside itself, and keeps what was typed', async ({ page, context }) => {
@@ -74,15 +82,6 @@ test.describe('on a dark phone', () => {
     await expect(page.getByRole('heading', { name: 'Glossary' })).toBeInViewport();
     await expect(page.getByRole('navigation', { name: 'Contents' })).toBeHidden();
   });
-});
-
-test('an unknown heading opens its page, and the corrected results are in the changelog', async ({ page }) => {
-  await page.goto('./#/manual/faults~no-such-heading');
-  await expect(page.getByRole('heading', { name: 'Faults', exact: true })).toBeFocused();
-  await page.goto('./#/manual/corrected-results~traces');
-  await expect(page.getByRole('heading', { name: 'Changelog' })).toBeFocused();
-  await page.getByRole('link', { name: 'changes between releases' }).click();
-  await expect(page.getByRole('heading', { name: 'Compatibility' })).toBeFocused();
 });
 
 test('the manual says that it is in English, and that a page does not exist', async ({ page }) => {

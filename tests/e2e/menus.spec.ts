@@ -3,7 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { overlaps } from '../../src/core/base/geometry.ts';
 import { everyOther } from '../support/run-count.ts';
-import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test, time, tool } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test, time } from './lab.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('button', { name });
 
@@ -82,7 +82,9 @@ for (const [locale, width, height] of [
       });
   });
 
-test('arrow keys move in a row, a disabled action says why, and Escape returns the focus', async ({ page }) => {
+test('arrow keys move in a row, a disabled action says why, Escape returns the focus, and Restart ends a crash', async ({
+  page,
+}) => {
   await open(page, ['raft duration=3s', '@100ms crash S1']);
   await onStage(page, 'S1').press('Enter');
   await expect(button(page, 'Restart')).toBeFocused();
@@ -97,6 +99,10 @@ test('arrow keys move in a row, a disabled action says why, and Escape returns t
   await expect(onStage(page, 'S1')).toBeFocused();
   await expect(page.locator('[data-fault]')).toHaveCount(1);
   expect(await time(page)).toBe(2);
+
+  await page.keyboard.press('Enter');
+  await button(page, 'Restart').click();
+  await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.100 s to 2\.00/);
 });
 
 test('Write goes to the pressed process, but not after an action on it', async ({ page }) => {
@@ -111,13 +117,6 @@ test('Write goes to the pressed process, but not after an action on it', async (
   await write.click();
   await expect(page).toHaveURL(/write_x=27.*write_x=28/);
   await expect(page).not.toHaveURL(/via=S3/);
-});
-
-test('a panel that is opened from Tools has the focus', async ({ page }) => {
-  await open(page, CLUSTER);
-  await tool(page, 'Add or remove processes');
-  await expect(page.getByRole('menu')).toHaveCount(0);
-  await expect(button(page, /^Add/).first()).toBeFocused();
 });
 
 test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ page }) => {
@@ -158,12 +157,15 @@ test('three presses lose a write to a skewed clock', async ({ page }) => {
   await expect(page.locator('option:checked[value="lamport"]')).toContainText('time of day');
 });
 
-test('time waits for an open menu, and goes on when it closes', async ({ page }) => {
+test('time goes on under a row, and waits for a panel until it is closed or Play is pressed', async ({ page }) => {
   // So long that it does not end before a slow machine has pressed.
   await open(page, ['raft seed=42 duration=30s', '@500ms..29s every=200ms C1 write x']);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => time(page)).toBeGreaterThan(2);
   await onStage(page, 'S1').click();
+  await expect(button(page, 'Isolate')).toBeVisible();
+  const underRow = await time(page);
+  await expect.poll(() => time(page)).toBeGreaterThan(underRow);
   await more(page);
   await expect(page.getByRole('dialog')).toContainText('The run plays on when you close this panel.');
   const at = await time(page);
@@ -172,25 +174,32 @@ test('time waits for an open menu, and goes on when it closes', async ({ page })
   expect(await time(page)).toBe(at);
   await page.keyboard.press('Escape');
   await expect.poll(() => time(page)).toBeGreaterThan(at);
+
+  await onStage(page, 'S2').click();
+  await button(page, /^More/).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page.locator('[data-play]')).toHaveAccessibleName('Pause');
 });
 
-test('the words of a skew open a menu that changes its size and its time', async ({ page }) => {
-  await open(page, ['raft duration=3s', '@100ms skew S1 by=200ms']);
-  await page.locator('[data-fault="0"] span').first().click();
-  await button(page, '1 ms earlier').click();
-  await more(page);
-  await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
-  await expect(page).toHaveURL(/skew_S1_.*210ms/);
-  await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.099/);
-});
-
-test('the slider of a skewed clock changes that skew', async ({ page }) => {
+test('the slider of a skewed clock changes that skew, and the skew’s words open a menu for its size and time', async ({
+  page,
+}) => {
   await open(page, ['raft duration=3s', '@100ms skew S1 by=200ms']);
   await onStage(page, 'S1').click();
   await button(page, 'Clock').click();
   await page.getByRole('slider', { name: 'Clock skew of S1' }).press('ArrowRight');
   await expect(page).toHaveURL(/@100ms_skew_S1_by=210ms/);
   await expect(page.locator('[data-fault]')).toHaveCount(1);
+  await page.keyboard.press('Escape');
+  await known(page);
+
+  await page.locator('[data-fault="0"] span').first().click();
+  await button(page, '1 ms earlier').click();
+  await more(page);
+  await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
+  await expect(page).toHaveURL(/skew_S1_.*220ms/);
+  await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.099/);
 });
 
 test('the slider of a skew ends where the timing model does', async ({ page }) => {

@@ -43,14 +43,3 @@ test('a search for a failure finds one without a rule, and opens it under its ow
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/commits entry/);
   await expect(page.getByTestId('claims-summary')).toContainText('broken');
 });
-
-test('what people call a failure finds the run that shows it', async ({ page }) => {
-  await page.goto('./#/workbench');
-  await expect(page.getByTestId('time')).toBeVisible();
-  await page.keyboard.press('Control+k');
-  await page.getByRole('dialog').getByRole('combobox').fill('split brain');
-  await expect(page.getByRole('option').nth(1)).toContainText('Split brain: two primaries take writes');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await expect(page.getByLabel('Title of the scenario')).toHaveValue('Split brain: two primaries take writes');
-});

@@ -1,7 +1,7 @@
 /** The lab inside another page, without a network, and on paper. */
 
 import AxeBuilder from '@axe-core/playwright';
-import { CLUSTER, expect, known, linkOf, openFront, test, time } from './lab.ts';
+import { CLUSTER, expect, known, linkOf, test, time } from './lab.ts';
 import { expectLicenses } from './licenses.ts';
 
 test('in a frame there is the picture, one button that plays, and the way into the lab', async ({
@@ -11,8 +11,7 @@ test('in a frame there is the picture, one button that plays, and the way into t
 }) => {
   // Before the first moments, at each of which playing waits. Later on, the run could end before it is paused.
   const link = linkOf(CLUSTER, 100).slice(2);
-  await openFront(page);
-  await known(page);
+  await page.goto('./before-paint.js');
   await page.evaluate(() => localStorage.setItem('lightcone.draft', 'untouched'));
   const lecture = `<!doctype html><html lang="en"><link rel="icon" href="data:,"><title>A lecture</title><main><h1>A lecture</h1><iframe title="A run" width="960" height="600" src="${baseURL}?embed${link}"></iframe></main></html>`;
   await context.route('**/lecture', (route) => route.fulfill({ contentType: 'text/html', body: lecture }));
@@ -66,9 +65,8 @@ test.describe('kept for offline use', () => {
   });
 });
 
-test('the manifest makes it installable', async ({ page, request }) => {
-  await openFront(page);
-  const href = await page.locator('link[rel="manifest"]').getAttribute('href');
+test('the manifest makes it installable', async ({ request }) => {
+  const [, href] = /<link rel="manifest" href="(.*?)"/.exec(await (await request.get('./')).text());
   const manifest = (await (await request.get(`./${href}`)).json()) as { icons: { src: string }[]; start_url: string };
   expect(manifest.start_url).toBe('./');
   for (const { src } of manifest.icons) expect((await request.get(src)).status()).toBe(200);

@@ -27,7 +27,9 @@ test('a search leads to the step that answers it, and to actions from a page wit
 test.describe('on a first visit', () => {
   test.use({ isFirstVisit: true });
 
-  test('the search keeps what is typed while its code loads', async ({ page }) => {
+  test('the search keeps what is typed while its code loads, and finds a run by what people call it', async ({
+    page,
+  }) => {
     await page.goto('./#/fencing/figure-8-5~t=0');
     await known(page);
     let release = () => {};
@@ -43,6 +45,11 @@ test.describe('on a first visit', () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+k');
     await expect(field).toHaveValue('');
+    await field.fill('split brain');
+    await expect(page.getByRole('option').nth(1)).toContainText('Split brain: two primaries take writes');
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await expect(page.getByLabel('Title of the scenario')).toHaveValue('Split brain: two primaries take writes');
   });
 });
 

@@ -18,9 +18,12 @@ const DOCUMENT = [
 
 const part = (page, name) => page.getByRole('button', { name }).and(page.locator('[data-part]'));
 
-async function paste(page, text) {
+test.beforeEach(async ({ page }) => {
   await page.goto('./#/vector/blank-sheet');
   await page.getByRole('radio', { name: 'Timeline' }).waitFor();
+});
+
+async function paste(page, text) {
   await page.evaluate((pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', pasted);
@@ -50,7 +53,7 @@ test('a pasted diagram has clocks and branches, and its link keeps an edit', asy
   await expect(page.getByText('Branches not drawn: “alt 1/2: hungry”')).toBeVisible();
 });
 
-test('a send that is dragged past another takes its receipt along', async ({ page }) => {
+test('a send that is dragged past another takes its receipt along, and spans are refused by name', async ({ page }) => {
   await paste(page, DOCUMENT);
   const [first, second] = await Promise.all(
     [1, 2].map((number) => part(page, `Event ${number} of Ann`).locator('path').boundingBox()),
@@ -60,9 +63,7 @@ test('a send that is dragged past another takes its receipt along', async ({ pag
   await page.mouse.move(first.x + first.width / 2, second.y + second.height + 12, { steps: 4 });
   await page.mouse.up();
   await expect(part(page, 'Event 1 of Ben, [2 1 0]')).toBeAttached();
-});
 
-test('spans are refused by the name of their format', async ({ page }) => {
   await paste(page, '{"resourceSpans":[]}');
   await expect(page.getByText('a file of OpenTelemetry spans').first()).toBeVisible();
 });

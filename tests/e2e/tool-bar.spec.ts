@@ -87,7 +87,9 @@ test('a tool leaves the closing slide, and one press clears the script', async (
   await expect(page).toHaveURL(/quorum_duration=1s(~|$)/);
 });
 
-test('the controls of time have one place and one size in every view', async ({ page }) => {
+test('the controls of time have one place in every view, and Space after a click on an action plays', async ({
+  page,
+}) => {
   await open(page, RAFT, 500);
   const next = page.getByRole('button', { name: 'Next moment' });
   const place = await next.boundingBox();
@@ -95,10 +97,7 @@ test('the controls of time have one place and one size in every view', async ({ 
     await showPane(page, pane);
     expect(await next.boundingBox()).toEqual(place);
   }
-});
 
-test('Space after a click on an action plays or pauses, and does not act again', async ({ page }) => {
-  await open(page, RAFT, 500);
   await press(page, 'Crash the leader');
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

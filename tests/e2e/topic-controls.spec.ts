@@ -1,5 +1,5 @@
 /** The actions and settings beside a topic's figure. */
-import { expect, expectClean, known, onStage, pressLastMoment, test } from './lab.ts';
+import { expect, expectClean, known, pressLastMoment, test } from './lab.ts';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
@@ -39,21 +39,6 @@ test('a double click is one press, which waits for a leader in view and can be t
   await button(actions, 'Cancel').click();
   await expect(actions.getByRole('status')).toHaveCount(0);
   await expect(page).not.toHaveURL(/crash_leader/);
-});
-
-test('time goes on under the row of a process, and Play is offered under a panel', async ({ page }) => {
-  // The run must not reach its end meanwhile, even on a busy machine.
-  await page.goto('./#v1/raft_seed=42_duration=20s;@400ms..20s_every=200ms_C1_write_x~t=600');
-  await known(page);
-  await button(page, 'Play').click();
-  await onStage(page, 'S2').click();
-  const time = page.getByRole('region', { name: 'Playback' }).getByText(/^\d+\.\d{3} s$/);
-  await expect(button(page, 'Isolate')).toBeVisible();
-  await expect(time).not.toHaveText(await time.innerText());
-  await page.getByRole('dialog').getByRole('button', { name: /^More/ }).click();
-  await button(page, 'Play').click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page.locator('[data-play]')).toHaveAccessibleName('Pause');
 });
 
 test('the actions follow the example, and the inspector gives the focus back', async ({ page }) => {

@@ -9,6 +9,9 @@ const crumb = (page: Page, name: string) =>
 test('the first screen leads to a topic, whose run plays, and every way back keeps the place', async ({ page }) => {
   await openFront(page);
   await expect(page.getByText('Watch a distributed system')).toBeVisible();
+  for (const name of [/^Topics/, /^Courses/, /^Practice/, /^Puzzles/, /^Famous failures/, /^Manual/])
+    await expect(page.getByRole('main').getByRole('link', { name })).toHaveCount(1);
+  await expect(page.getByLabel(/^Search/)).toHaveCount(1);
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await expect(page.getByRole('link', { name: /Start here/ })).toHaveAttribute('href', /electing-a-leader/);
   await expect(page.locator('[data-large] svg').first()).toBeInViewport({ ratio: 0.99 });

@@ -46,18 +46,9 @@ async function expectInside(thing: Locator): Promise<void> {
   expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(844);
 }
 
-test('a tap selects a process and shows what can be done to it', async ({ page }) => {
-  await start(page);
-  await onStage(page, 'S2').tap();
-  const panel = page.getByRole('dialog', { name: 'Controls of S2' });
-  await expect(panel).toBeVisible();
-  await expectInside(panel);
-  await panel.getByRole('button', { name: 'Crash' }).tap();
-  await page.getByRole('radio', { name: 'Timeline' }).tap();
-  await expect(page.locator('[data-fault="1"]')).toBeVisible();
-});
-
-test('a long press on a process or a link opens its panel while the finger rests', async ({ page }) => {
+test('a long press on a process or a link opens its panel while the finger rests, and a tap selects', async ({
+  page,
+}) => {
   const hand = await start(page);
   await rest(hand, await middleOf(onStage(page, 'S3')), page.getByRole('dialog', { name: 'Controls of S3' }));
   await page.keyboard.press('Escape');
@@ -68,6 +59,15 @@ test('a long press on a process or a link opens its panel while the finger rests
     return { x, y };
   });
   await rest(hand, between, page.getByRole('dialog', { name: 'Controls of the link S1–S2' }));
+
+  await page.keyboard.press('Escape');
+  await onStage(page, 'S2').tap();
+  const panel = page.getByRole('dialog', { name: 'Controls of S2' });
+  await expect(panel).toBeVisible();
+  await expectInside(panel);
+  await panel.getByRole('button', { name: 'Crash' }).tap();
+  await page.getByRole('radio', { name: 'Timeline' }).tap();
+  await expect(page.locator('[data-fault="1"]')).toBeVisible();
 });
 
 test('a long press on the timeline opens a process, a fault, a message or an event', async ({ page }) => {
