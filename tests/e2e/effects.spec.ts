@@ -1,4 +1,3 @@
-import type { Page } from '@playwright/test';
 import {
   expect,
   expectClean,
@@ -10,16 +9,10 @@ import {
   open,
   openFront,
   pressLastMoment,
+  skipToResult,
   test,
   time,
 } from './lab.ts';
-
-/** After a press, the result is hidden until the run gets there. */
-async function skipToResult(page: Page): Promise<void> {
-  const skip = page.getByRole('button', { name: 'Skip to the result' });
-  await expect(skip.or(page.getByTestId('effect')).first()).toBeVisible();
-  if (await skip.first().isVisible()) await skip.first().click();
-}
 
 test('a crash at the end makes the run go on, is answered, and is one step of Undo', async ({ page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });

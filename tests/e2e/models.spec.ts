@@ -14,10 +14,11 @@ test('GST is a marker that can be dragged, and the run re-computes', async ({ pa
   await page.mouse.down();
   await page.mouse.move(box.x - 120, box.y + box.height / 2, { steps: 5 });
   await page.mouse.up();
-  expect(Number(await marker.getAttribute('aria-valuenow'))).toBeLessThan(2150);
+  const gst = async () => Number(await marker.getAttribute('aria-valuenow'));
+  await expect.poll(gst).toBeLessThan(2150);
   expect(await hash(page)).not.toBe(before);
   await marker.focus();
-  const at = Number(await marker.getAttribute('aria-valuenow'));
+  const at = await gst();
   await page.keyboard.press('ArrowRight');
-  expect(Number(await marker.getAttribute('aria-valuenow'))).toBeGreaterThan(at);
+  await expect.poll(gst).toBeGreaterThan(at);
 });

@@ -43,6 +43,7 @@ test('a process is moved by pointer and by keys, and its place is undone and kep
   const dropped = await middleOf(page, 'S1');
   expect(dropped.x).toBeCloseTo(start.x + 100, -1);
   await page.reload();
+  await known(page);
   expect(await placesOf(page)).toEqual([dropped, ...rest]);
   await onStage(page, 'S1').press('Shift+ArrowDown');
   await expect.poll(async () => (await middleOf(page, 'S1')).y).toBeGreaterThan(dropped.y + 10);

@@ -274,7 +274,9 @@ for (const [width, height] of everyOther(
       await expect(wall.getByRole('log')).toBeVisible();
       const box = await picture.boundingBox();
       await wall.getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowUp');
+      await known(page);
       await press(page, action);
+      await known(page);
       await page.keyboard.press('u');
       await page.keyboard.press('End');
       await expect(wall.getByTestId('result-line')).toBeInViewport({ ratio: 0.99 });
@@ -284,7 +286,7 @@ for (const [width, height] of everyOther(
         await expect(wall.getByRole('application')).toHaveCount(view === '2' ? 1 : 0);
         await expect.poll(() => smallerThan(WALL_TEXT, wall)).toEqual([]);
       }
-      expect(await picture.boundingBox()).toEqual(box);
+      await expect.poll(() => picture.boundingBox()).toEqual(box);
       const column = await wall.locator('[data-live-controls]').boundingBox();
       expect(column.x + column.width).toBeLessThanOrEqual(box.x + 1);
       await expectClean(page);

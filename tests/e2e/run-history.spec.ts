@@ -33,7 +33,7 @@ test('a press shows no future, also after a reload, and the history leads back',
   const all = await rows.count();
   await onStage(page, 'S4').click();
   await expect(page.getByRole('log', { name: 'History of S4' })).toBeVisible();
-  expect(await rows.count()).toBeLessThan(all);
+  await expect.poll(() => rows.count()).toBeLessThan(all);
   await rows.first().click();
   await expect.poll(() => time(page)).toBeLessThan(0.4);
 
