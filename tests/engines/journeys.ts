@@ -24,6 +24,7 @@ import { CLUSTER, linkOf } from '../e2e/links.ts';
 import { startSite } from '../e2e/site-host.ts';
 import { run, textOf } from '../sandbox/run-code.ts';
 import { ELECTION_LOG } from '../support/election-log.ts';
+import { IS_SAMPLE } from '../support/run-count.ts';
 import { startChromium } from './chromium.ts';
 import { type Engine, SIZE } from './engine.ts';
 import { freePort } from './find-program.ts';
@@ -38,6 +39,9 @@ const ENGINES: Readonly<Record<string, () => Promise<Engine>>> = {
 };
 const asked = process.env.ENGINE?.split(',');
 const chosen = Object.entries(ENGINES).filter(([name]) => asked?.includes(name) ?? true);
+
+/** For a journey that `tests/e2e` has too. CI's sample has only Chromium, where it would tell nothing new. */
+const again = IS_SAMPLE ? () => {} : it;
 
 const SPLIT_LINES = [...CLUSTER, '@1.5s..2.5s partition S1,S2/S3,S4,S5'];
 const SPLIT = linkOf(SPLIT_LINES, 1600).slice(2);
@@ -99,7 +103,7 @@ describe.each(chosen)('%s', (_, start) => {
     return { digest, link };
   };
 
-  it('opens a page by its path, also offline', async ({ onTestFinished }) => {
+  again('opens a page by its path, also offline', async ({ onTestFinished }) => {
     const site = await startSite();
     onTestFinished(site.stop);
     const page = `${site.address}raft/leader-crashes/`;
@@ -118,7 +122,7 @@ describe.each(chosen)('%s', (_, start) => {
     await engine.open('about:blank');
   });
 
-  it('shows a run that plays, and crashes a process in it', async () => {
+  again('shows a run that plays, and crashes a process in it', async () => {
     await open('#/workbench');
     await plays();
     await hand.press('[data-key="S2"]');
@@ -130,7 +134,7 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
-  it('goes on past the end, acts there, and has the same after a reload', async () => {
+  again('goes on past the end, acts there, and has the same after a reload', async () => {
     await open(linkOf(['raft seed=42 clients=0 duration=1s'], 1000).slice(2));
     await play();
     await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).toBeGreaterThan(1.01);
@@ -143,7 +147,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.until('S4 to be down again', `!window.isOld && ${isDown}`);
   });
 
-  it('acts with a topic’s controls, and moves the request on the strip', async () => {
+  again('acts with a topic’s controls, and moves the request on the strip', async () => {
     await open('#/topic/raft');
     await hand.press('button', /^Clear the script/);
     await hand.press('[data-tool-bar] button', /^Read$/);
@@ -161,7 +165,7 @@ describe.each(chosen)('%s', (_, start) => {
     expect(await engine.evaluate(`${edge('[role="dialog"]', 'right')} <= ${edge('[data-figure]', 'left')}`)).toBe(true);
   });
 
-  it('computes a fault map, and plays a place of it', async () => {
+  again('computes a fault map, and plays a place of it', async () => {
     await open('#/two-phase-commit/all-vote-yes~view=map');
     await hand.find('[data-map="whole"]');
     expect(await hand.text('[data-testid="map-sentence"]')).toContain(
@@ -172,7 +176,7 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
-  it('computes a plot, and opens a dot of it', async () => {
+  again('computes a plot, and opens a dot of it', async () => {
     await open('#v1/raft;@1s_crash_leader;plot_seeds=8;vary_processes_2_5~view=plot');
     await hand.find('[data-plot="whole"]');
     expect(await hand.text('[data-testid="plot-sentence"]')).toContain('the median is over 9 s');
@@ -180,7 +184,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.find('button', /Back to the plot/);
   });
 
-  it('crashes a sender right after a message', async () => {
+  again('crashes a sender right after a message', async () => {
     await open('#v1/two-phase-commit_duration=1s;network_delay=10ms;@100ms_C1_write_x=1~t=135');
     await hand.press('[data-key^="T1-S1.2"]');
     await hand.press('[role="dialog"] button', /^More…/);
@@ -195,7 +199,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.until('the crash within that step', `/crash_T1_afterEvent=/.test(location.hash)`);
   });
 
-  it('goes on after a crash at the end, and says what the crash did', async () => {
+  again('goes on after a crash at the end, and says what the crash did', async () => {
     await open('#/raft/start-up~t=10000');
     await hand.press('button', /^Show figure$/);
     await hand.press('[data-key="S4"]');
@@ -208,7 +212,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.find('[data-testid="moment"]', /S3 is the leader of term 2/);
   });
 
-  it('drags a fault, undoes it, drags it again, and keeps the work over a reload', async () => {
+  again('drags a fault, undoes it, drags it again, and keeps the work over a reload', async () => {
     await open(SPLIT);
     const { digest: before } = await share();
     await play();
@@ -252,7 +256,7 @@ describe.each(chosen)('%s', (_, start) => {
     expect(digest).toBe(hashInNode());
   });
 
-  it('changes a rule, and finds a run that breaks', async () => {
+  again('changes a rule, and finds a run that breaks', async () => {
     await open('#/raft/start-up~t=0&view=rules');
     await hand.press('summary', /asked for its vote/);
     await hand.press('[data-rule="up-to-date"] button');
@@ -276,7 +280,7 @@ describe.each(chosen)('%s', (_, start) => {
     expect((await share()).digest).toBe(traceHash(trace));
   });
 
-  it('finds a run by the palette and in the gallery', async () => {
+  again('finds a run by the palette and in the gallery', async () => {
     await open('#/workbench');
     await hand.key('Control+k');
     await hand.until('a field', `document.activeElement?.matches('[role="dialog"] input')`);
@@ -286,14 +290,14 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.until('the lesson', `document.querySelector('[aria-label^="Lesson"]') !== null`);
   });
 
-  it('answers the question of a lesson', async () => {
+  again('answers the question of a lesson', async () => {
     await open('#/lesson/two-phase-commit/all-or-nothing/6');
     await hand.press('[aria-label^="Lesson"] label', /They abort/);
     await hand.press('[aria-label^="Lesson"] button', /^Answer$/);
     expect(await hand.text('[aria-label^="Lesson"] [data-grade="right"]')).toContain('Right.');
   });
 
-  it('presents: a process is pressed on the wall, and Escape closes one thing after the other', async () => {
+  again('presents: a process is pressed on the wall, and Escape closes one thing after the other', async () => {
     await open(SPLIT);
     await play();
     await hand.present();
@@ -379,7 +383,7 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
-  it('solves a puzzle with hints', async () => {
+  again('solves a puzzle with hints', async () => {
     await open('#/workbench');
     await engine.evaluate(`void (location.hash = '#/puzzles')`);
     await hand.press('a', /Two leaders in one term/);
@@ -424,7 +428,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.find('button', /^Copied/);
   });
 
-  it('keeps a half-typed label over a reload', async () => {
+  again('keeps a half-typed label over a reload', async () => {
     await open(
       `${linkOf(['vector processes=A,B', 'set chatter=false', '@100ms trigger A timer=toB:300ms'], 0).slice(2)}&view=diagram`,
     );
@@ -487,7 +491,7 @@ describe.each(chosen)('%s', (_, start) => {
     expect(await hand.text('main')).toContain('Right.');
   });
 
-  it('answers a goal with a run, and then with a never', async () => {
+  again('answers a goal with a run, and then with a never', async () => {
     const logs = ['initial S1 term=8 log=5,7', 'initial S2 term=8 log=5,8'];
     await open(linkOf(['raft processes=2 clients=0 duration=2s', ...logs, 'goal "S1.role = leader"'], 0).slice(2));
     const says = (words: string) =>
@@ -501,7 +505,7 @@ describe.each(chosen)('%s', (_, start) => {
     await says('Not reached with at most');
   });
 
-  it('opens a dropped log without clocks, and takes a hint', async () => {
+  again('opens a dropped log without clocks, and takes a hint', async () => {
     await open(SPLIT);
     await engine.evaluate(
       `void dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [new File([${JSON.stringify(ELECTION_LOG)}], 'a.log')] } }))`,
