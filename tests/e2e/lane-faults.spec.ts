@@ -30,6 +30,8 @@ async function drag(page: Page, { x, y }: { x: number; y: number }, by: number):
 
 for (const fault of ['crash_S4', 'partition_S1,S2/S3,S4,S5'])
   test(`${fault} opens by its label, and is dragged whole or by either end`, async ({ page }) => {
+    // A drag would otherwise play the run, and the window would follow.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await openTimeline(page, `@1s..2s_${fault}`);
     await expect(page.getByRole('region', { name: 'Timeline' }).locator('[data-fault]')).toHaveCount(0);
     for (const [which, by, moved] of [
@@ -41,8 +43,7 @@ for (const fault of ['crash_S4', 'partition_S1,S2/S3,S4,S5'])
       await expect.poll(async () => (await timesOf(page)).map((at, end) => at !== end + 1)).toEqual(moved);
       await page.keyboard.press('ControlOrMeta+z');
       await expect.poll(() => timesOf(page)).toEqual([1, 2]);
-      await page.goto('about:blank');
-      await openTimeline(page, `@1s..2s_${fault}`);
+      await known(page);
     }
     await handle(page, 'data-label').click();
     await expect(page.getByRole('dialog', { name: /fault/ })).toBeVisible();
