@@ -15,6 +15,8 @@ test('ten edits with the tools move nothing, and come back after a reload', asyn
     page
       .locator('[data-tool-bar] > div > button, [data-play], [data-figure]')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+  // The bar loads after the run.
+  await bar(page).getByRole('button', { name: 'Crash a process' }).waitFor();
   const before = await places();
   const later = () => page.keyboard.press('Shift+ArrowRight');
 
