@@ -5,13 +5,16 @@ import { defineConfig } from '@playwright/test';
 const browser = JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8'));
 const PORT = Number(process.env.LIGHTCONE_TEST_PORT ?? 4317);
 
-/** Pages live for seconds and have no core to spare: garbage is collected seldom, and only the hottest code is optimized. */
+/** Pages live for seconds and have no core to spare: garbage is collected seldom, compiled code is kept, and only the hottest is optimized. */
 const SHORT_LIVED = [
   '--single-threaded-gc',
   '--min-semi-space-size=16',
   '--invocation-count-for-maglev=8000',
   '--invocation-count-for-turbofan=60000',
   '--no-maglev-inlining',
+  '--no-flush-bytecode',
+  '--initial-old-space-size=384',
+  '--no-memory-reducer',
 ];
 
 export default defineConfig({
