@@ -174,7 +174,7 @@ export async function expectClean(page: Page, within?: string): Promise<void> {
   await showTheme(page, 'light');
 }
 
-/** The page learns of the system's theme with its next frame. Axe would see half of each theme. */
+/** The page learns of the system's theme with its next frame. A scan must not start before that. */
 export async function showTheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
   await page.emulateMedia({ colorScheme });
   await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
