@@ -3,7 +3,7 @@
  * optimize calls between them. Run from source, as by `npx vitest run FILE`, they take about a third longer.
  */
 import { execFileSync } from 'node:child_process';
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
@@ -49,6 +49,8 @@ await build({
     },
   },
 });
+// Below node_modules, the project's package.json does not count. Without one, Vitest would wrap every module again.
+writeFileSync(join(outDir, 'package.json'), JSON.stringify({ type: 'module' }));
 
 /**
  * Starts slow files first, so that no core is idle at the end: the from-source tests, which wait for Vite, and then
@@ -73,7 +75,6 @@ const execArgv = [
   '--single-threaded-gc',
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',
-  '--interrupt-budget=600000',
   '--max-inlined-bytecode-size-cumulative=200',
 ].filter((option) => optionsOfV8.includes(`  ${option.split('=')[0]} (`));
 
