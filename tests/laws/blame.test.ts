@@ -111,26 +111,50 @@ function stepsOf(run: Simulation, { lane, from, until }: Subject): ReadonlyMap<s
 
 /** Whether the process had lost a message before the blamed faults began. Earlier tries than the told one do not count. */
 function hadLostBefore(run: Simulation, { lane, ...wait }: Subject, { blames, sends = [] }: Said): boolean {
-  const { trace, scenario } = run;
+  const { trace } = run;
   const from = sends.length > 0 ? trace.at(Math.min(...sends)) : (wait.set ?? wait.from);
-  const start = Math.min(...blames.map((index) => scenario.faults[index].at));
+  const start = startOf(run, blames);
   return eventsIn(run, from, Math.max(from, start - 1)).some(
     (id) => trace.kind(id) === 'lost' && trace.at(id) < start && [trace.from(id), trace.to(id)].includes(lane),
   );
 }
 
+function without({ scenario, protocol }: Simulation, indices: readonly number[]): Simulation {
+  return runToEnd({ ...scenario, faults: scenario.faults.filter((_, index) => !indices.includes(index)) }, protocol);
+}
+
+function startOf({ scenario }: Simulation, blames: readonly number[]): number {
+  return Math.min(...blames.map((index) => scenario.faults[index].at));
+}
+
+/** Whether the wait goes otherwise without the blamed faults, and without those that are then blamed in their place. */
 function isCause(run: Simulation, subject: Subject, said: Said): boolean {
   const course = courseOf(run, subject);
   const deadEnds = [...stepsOf(run, subject)].flatMap(([step, hasArrived]) => (hasArrived ? [] : step));
   let [other, blames] = [run, said.blames];
   while (blames.length > 0) {
-    const faults = other.scenario.faults.filter((_, index) => !blames.includes(index));
-    other = runToEnd({ ...other.scenario, faults }, run.protocol);
+    other = without(other, blames);
     const steps = stepsOf(other, subject);
     if (courseOf(other, subject) !== course || deadEnds.some((step) => steps.get(step))) return true;
-    blames = hadLostBefore(run, subject, said) ? [] : (subject.say(other)?.blames ?? []);
+    blames = subject.say(other)?.blames ?? [];
+    if (startOf(other, blames) < startOf(run, said.blames) && hadLostBefore(run, subject, said)) return false;
   }
   return false;
+}
+
+/**
+ * No sentence names a stand-in that holds the process up only through others, as by a lock that stays taken. Without
+ * that one, the same faults must be blamed, and be a cause.
+ */
+function isCauseBesideUnnamed(run: Simulation, subject: Subject, said: Said): boolean {
+  if (hadLostBefore(run, subject, said)) return false;
+  return [...run.scenario.faults.keys()].some((standIn) => {
+    if (said.blames.includes(standIn)) return false;
+    const other = without(run, [standIn]);
+    const again = subject.say(other);
+    const blames = said.blames.map((index) => (index > standIn ? index - 1 : index));
+    return again?.blames.join() === blames.join() && isCause(other, subject, again);
+  });
 }
 
 /** For each of the first sentences that blame a fault: nothing if that is right, and else the sentence and its run. */
@@ -140,7 +164,7 @@ function judged(run: Simulation, subjects: readonly Subject[]): readonly string[
     return said?.blames.length ? [{ subject, said }] : [];
   });
   return [...blaming.take(MAX_SENTENCES)].map(({ subject, said }) =>
-    isCause(run, subject, said)
+    isCause(run, subject, said) || isCauseBesideUnnamed(run, subject, said)
       ? ''
       : `${run.trace.lanes[subject.lane]} ${subject.from}..${subject.until}: ${said.text} (${said.blames})\n${printText(run.scenario, run.protocol)}`,
   );
@@ -171,6 +195,22 @@ describe('a fault that is blamed', () => {
     if (WITH_OPERATIONS.includes(id)) expect(ofOperations.length).toBeGreaterThan(0);
   });
 
+  it.each([
+    ['two faults begin at once', 'ping-heartbeat seed=3 duration=1.3s;@1s crash S3;@1s pause S3;@1ms crash S1'],
+    [
+      'a cut begins with a pause',
+      'routing processes=4 duration=2s;network delay=40ms;set links=line mode=path;@1.5s cut S1-S2;@150ms crash S3;@1.5s pause S1',
+    ],
+    [
+      'a lock would hold the request up too',
+      'spanner duration=400ms;network delay=5ms;set epsilon=1ms;@43ms C1 transfer from=Alice amount=30;@119ms C2 audit;@0s degrade C2->B1 delay=20ms;@0s delay A1-B1.1 by=84ms;@68ms drop B1-A1.1;@69ms crash B1',
+    ],
+  ])('is a cause although %s', (_, lines) => {
+    const run = runText(lines.replaceAll(';', '\n'));
+    const found = [operationsOf(run), timeoutsOf(run, 1_000_000)].flatMap((subjects) => judged(run, subjects));
+    expect(new Set(found)).toEqual(new Set(['']));
+  });
+
   it.runIf(isTested('chain'))('is no cause if it came after the loss, as a guess from the present state has it', () => {
     const run = runText('chain duration=740ms\n@500ms C1 read x\n@500ms drop C1-S3.1\n@600ms crash S3');
     const guess = ({ scenario }: Simulation) => ({
@@ -179,5 +219,14 @@ describe('a fault that is blamed', () => {
     });
     expect(judged(run, operationsOf(run, guess))).toEqual([expect.stringContaining('S3 is down.')]);
     expect(judged(run, operationsOf(run))).toEqual(['']);
+  });
+
+  it.runIf(isTested('raft'))('is no cause if the request would have waited anyway', () => {
+    const run = runText('raft seed=42 duration=1s\n@500ms isolate C1\n@400ms crash S2\n@600ms C1 write x=1');
+    const guess = ({ scenario }: Simulation) => ({
+      text: 'S2 is down.',
+      blames: scenario.faults.flatMap(({ kind }, index) => (kind === 'crash' ? index : [])),
+    });
+    expect(judged(run, operationsOf(run, guess))).toEqual([expect.stringContaining('S2 is down.')]);
   });
 });
