@@ -6,7 +6,7 @@ import { type Color, hueNamedIn } from '../../colors.ts';
 import { line, path, rounded, type Shape } from '../../shapes.ts';
 import { pointOn, type Track, trackThrough, upTo } from '../../track.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
-import { drawArrow, drawCross, headRoom } from './arrow.ts';
+import { drawArrow, drawCross, headOf, headRoom } from './arrow.ts';
 
 export interface RoutedArrow extends FocusArrow {
   /** From the sender's edge to the receiver's. */
@@ -98,7 +98,8 @@ export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
   const way = upTo(track, end);
   const rest = end < 1 && fate !== 'crashed' ? drawArrow(track.points, color, REST) : [];
   // A message that was never sent has no arrowhead, to distinguish it from a real one.
-  const hasHead = cross.length === 0 && fate !== 'silent';
+  // A line that is too short for a head is drawn without one, unless it is faint anyway.
+  const hasHead = cross.length === 0 && fate !== 'silent' && (isFaint || headOf(way, strokeWidth) !== undefined);
   return [...rest, ...(hasHead ? drawArrow(way, color, paint) : [line(way, { ...paint, stroke: color })]), ...cross];
 }
 
