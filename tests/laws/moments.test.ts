@@ -8,6 +8,7 @@ import { moments } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { everyOther } from '../support/run-count.ts';
 import { isBoundBy, protocols } from '../support/tested-protocols.ts';
 
 function expectTold(run) {
@@ -52,7 +53,7 @@ describe.each(protocols)('the moments of $id', (one) => {
     const { scenario, protocol } = run;
     const all = moments(run);
     if (hasSentences) expect(all.length, 'let `tell` tell more events of the first run').toBeGreaterThanOrEqual(3);
-    for (const [index, { at }] of all.slice(0, -1).entries()) {
+    for (const [index, { at }] of everyOther([...all.slice(0, -1).entries()])) {
       const crash = { kind: 'crash', at, process: scenario.processes[index % scenario.processes.length] };
       expectTold(runToEnd({ ...scenario, duration: at + 1 }, protocol));
       expectTold(runToEnd({ ...scenario, faults: [...scenario.faults, crash] }, protocol));

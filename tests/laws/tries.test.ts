@@ -5,7 +5,7 @@ import { findFirstDifference } from '../../src/app/tools/guide/first-difference.
 import { galleryTries, triedScenario } from '../../src/app/tools/guide/tries.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
-import { begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
@@ -15,7 +15,7 @@ import { unkeptParts } from '../support/try-promise.ts';
 const SCRIPT = /\w-[A-Z]\w*\.\d|->|@\d|[a-z]{2}=|\btab\b|slider|\b(?:Drag|Click|Press)\b/;
 
 describe.each(protocols)('the tries of $id', (protocol) => {
-  it.each(protocol.gallery)('$path: each is a valid edit that changes the run', (run) => {
+  it.each(protocol.gallery)('$path: each is a valid edit that can be taken back', (run) => {
     for (const one of run.tries) {
       expect(one.edit, `"${one.words}" has no edit below it`).not.toEqual([]);
       expect(triedScenario(run, one, catalog).error).toBeUndefined();
@@ -27,14 +27,14 @@ describe.each(protocols)('the tries of $id', (protocol) => {
       expect(normalEdit(before, after, protocol), action).toEqual({ ok: true, value: after });
       expect([isApplied(before, one), isApplied(after, one)], action).toEqual([false, true]);
       expect(applyChange(after, reversed(one))).toEqual(before);
-      expect(atOnce(findFirstDifference(begin(before, protocol), begin(after, protocol))), action).toBeDefined();
     }
   });
 
-  it.each(protocol.gallery)('$path: each promise is kept, and a moment shows it', (run) => {
+  it.each(protocol.gallery)('$path: each changes the run and keeps its promise, and a moment shows it', (run) => {
     const before = galleryRun(`${protocol.id}/${run.path}`);
     for (const one of run.tries) {
       const after = runToEnd(triedScenario(run, one, catalog).value, protocol);
+      expect(atOnce(findFirstDifference(before, after)), one.words).toBeDefined();
       expect(unkeptParts(one, before, after), one.words).toEqual([]);
     }
   });

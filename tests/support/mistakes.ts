@@ -3,7 +3,7 @@ import { failureOf, isSure, RANK, runOf } from '../../src/analysis/explore/break
 import type { Scenario } from '../../src/core/model/scenario.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { isSameRule, offeredTexts, withOriginalRules } from '../../src/core/sim/changes/rule-changes.ts';
-import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { advance, runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import { loadMistakeRuns } from '../../src/protocols/mistake-runs.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
@@ -25,19 +25,24 @@ export async function offeredMistakes(protocol: ProtocolDefinition) {
 /** Why this scenario does not show its mistake; undefined if it does. */
 export function objectionTo(scenario: Scenario | undefined, protocol: ProtocolDefinition) {
   if (scenario === undefined) return 'it has no run';
-  const failure = failureOf(runOf(scenario, protocol), RANK.none);
+  const run = runOf(scenario, protocol);
+  const failure = failureOf(run, RANK.none);
   if (failure === undefined) return 'it does no worse than the original';
   if (failure.hit.target.kind !== 'claim' && !isSure(failure)) return 'it does worse only by luck';
   if (failure.hit.simulation.trace.length > MAX_EVENTS) return 'its run is too long';
   const { result, text } = outcomeOf(runToEnd(withOriginalRules(scenario, protocol), protocol)) ?? {};
   if (result === 'broken') return `the original fails too: ${text}`;
-  const shown = outcomeOf(runToEnd(scenario, protocol))?.result;
+  const shown = outcomeOf(advance(run, scenario.duration))?.result;
   return shown === (failure.rank === RANK.cost ? 'allowed' : 'broken') ? undefined : `its outcome is ${shown}`;
 }
 
 /** The claims that break in no gallery run and no kept run. */
 export async function unbrokenClaims(protocol: ProtocolDefinition, galleryRuns: readonly Simulation[]) {
-  const runs = [...galleryRuns, ...(await loadMistakeRuns(protocol)).map((one) => runToEnd(one, protocol))];
-  const broken = runs.flatMap(({ verdicts }) => verdicts.flatMap(({ claim, holds }) => (holds === false ? claim : [])));
-  return protocol.monitors.map(({ id }) => id).filter((id) => !broken.includes(id));
+  const unbroken = new Set(protocol.monitors.map(({ id }) => id));
+  const kept = (await loadMistakeRuns(protocol)).values().map((one) => runToEnd(one, protocol));
+  for (const { verdicts } of Iterator.concat(galleryRuns, kept)) {
+    for (const { claim, holds } of verdicts) if (holds === false) unbroken.delete(claim);
+    if (unbroken.size === 0) break;
+  }
+  return [...unbroken];
 }

@@ -19,7 +19,7 @@ export function sampled(cases: number): number {
   return IS_SAMPLE ? Math.ceil(cases / 4) : cases;
 }
 
-/** For a journey on several pages in two sizes: the sample has each page in one of them. */
+/** For cases that repeat one another, such as a journey on several pages in two sizes: the sample has half of them. */
 export function everyOther<Item>(items: readonly Item[], startsWithFirst = true): readonly Item[] {
   return items.filter((_, index) => !IS_SAMPLE || (index % 2 === 0) === startsWithFirst);
 }
