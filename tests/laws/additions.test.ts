@@ -11,9 +11,12 @@ import { formNameOf } from '../../src/draw/scene/form-name.ts';
 import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';
+import { counter } from '../support/counter.ts';
+import { everyOther } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const AT = 100_000;
 /** Enough for a scene to have its rows, and few enough for the law to be quick. */
 const MAX_EVENTS = 400;
@@ -29,7 +32,10 @@ function additionsTo({ scenario, protocol }: ReturnType<typeof scenarioOf>) {
 /** The first part of each gallery run, and of the first one under each choice of the topic's settings. */
 function startsOf(protocol) {
   const started = (scenario) => advance(begin(scenario, protocol), Math.floor(scenario.duration / 2), MAX_EVENTS);
-  const gallery = protocol.gallery.map(({ path, text }) => ({ path, run: started(scenarioOf(text).scenario) }));
+  const gallery = everyOther(protocol.gallery).map(({ path, text }) => ({
+    path,
+    run: started(scenarioOf(text).scenario),
+  }));
   const chosen = gallery.slice(0, 1).flatMap(({ path, run }) =>
     (protocol.controls?.(run.scenario).settings ?? []).flatMap((setting) => {
       const shown = shownSetting(run, setting);
@@ -97,6 +103,7 @@ describe.each(protocols)('$id', (protocol) => {
             const liars = edited.faults.filter((fault) => fault.kind === 'corrupt' && fault.at <= at);
             // A forged item has no place under the ruler of `links`. Readers found its cards clearer than logs beside it.
             if (protocol.id === 'links' && edited.faults.some(({ kind }) => kind === 'corrupt')) return [];
+            checked.add('parts', before.length);
             return before
               .filter((part) => !after.includes(part) && !liars.some(({ process }) => part.startsWith(`${process}:`)))
               .map((part) => `${path}, ${title}: ${part}`);
@@ -115,6 +122,7 @@ describe.each(protocols)('$id', (protocol) => {
         const { processes } = worldAt(advance(begin(after.scenario, protocol), AT), 0);
         for (const { id, snapshot } of processes.filter((one) => !idsOf(before.scenario).includes(one.id))) {
           const first = processes.find((one) => one.id !== id && lettersOf(one.id) === lettersOf(id));
+          checked.add('additions');
           expect(after.title).toContain(nameOf(after, id));
           if (first) expect(snapshot.machine.id, after.title).toBe(first.snapshot.machine.id);
         }
@@ -130,3 +138,5 @@ it.each([
   expect(run.scenario.processes.map((id) => nameOf(run, id))).toEqual(names);
   expect(additionsTo(run).map(({ title }) => title)).toEqual([offer]);
 });
+
+checked.atLeast({ parts: 40000, additions: 20 });

@@ -7,10 +7,12 @@ import { pointOn, trackThrough } from '../../src/draw/track.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { messageTarget, surfaceOf } from '../../src/views/scene/surface.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { SIZES } from '../support/scenes.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SHARES = Array.from({ length: 49 }, (_, index) => (index + 1) / 50);
 
 it.each(labProtocols.filter(({ gallery }) => gallery.length > 0))(
@@ -35,9 +37,13 @@ it.each(labProtocols.filter(({ gallery }) => gallery.length > 0))(
           picked.filter((one) => one === undefined || one.kind === 'link'),
           place,
         ).toEqual([]);
+        checked.add('arrows');
+        checked.add('lone arrows', Number(others.length === 0));
         // The pill of a passing message can cover a short arrow.
         if (others.length === 0) expect(picked, place).toContainEqual(messageTarget(arrow.message));
       }
     }
   },
 );
+
+checked.atLeast({ arrows: 100, 'lone arrows': 100 });

@@ -9,10 +9,12 @@ import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/eng
 import { drawWithin } from '../../src/core/sim/randomness.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { Player } from '../support/by-hand.ts';
+import { counter } from '../support/counter.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const RUNS = casesPerProtocol(2);
 const MOVES = 20;
 
@@ -51,6 +53,7 @@ it.each(protocols)('$id does what the player chooses and nothing else, and its l
     for (let count = 0; count < MOVES && player.moves.length > 0; count += 1) {
       const deliveries = player.moves.filter(({ kind }) => kind === 'deliver');
       const move = pick(count % 2 === 0 && deliveries.length > 0 ? deliveries : player.moves, `move ${count}`);
+      checked.add('moves');
       const before = player.at;
       const events = eventsBetween(player.play(move).run, before, player.at);
       const said = `${JSON.stringify(move)} at ${player.at} of\n${text}`;
@@ -85,6 +88,7 @@ it.each(protocols)('$id offers only timers that a scenario can trigger', (protoc
     const timers = new Map(
       moves.filter(({ kind }) => kind === 'trigger').map((move) => [inputOf(move), { ...move, at: 0 }]),
     );
+    checked.add('timers', timers.size);
     const edited = normalScenario({ ...scenario, faults: [...timers.values()] }, protocol);
     return edited.ok ? [] : edited.error.map(({ message }) => message);
   });
@@ -98,3 +102,5 @@ it('offers no lost message that a link without retransmission will never send ag
   expect(player.world.undelivered.map(({ message }) => message)).toContain(lost.message);
   expect(player.moves).not.toContainEqual(lost);
 });
+
+checked.atLeast({ moves: 80, timers: 300 });

@@ -6,7 +6,7 @@ import { joined } from '../../src/core/base/words.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { explainRun } from '../../src/node/api/explain.ts';
+import { explainRun, storyOf } from '../../src/node/api/explain.ts';
 import { answerOf, answerToEdit } from '../../src/story/answer/answer.ts';
 import { effectBeside } from '../../src/story/answer/effect.ts';
 import { withPath } from '../../src/story/answer/effect-path.ts';
@@ -19,6 +19,7 @@ import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { datedFinding } from '../../src/story/standing.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { withEdit } from '../support/random-edit.ts';
@@ -27,6 +28,7 @@ import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { isBoundBy, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const RUNS = sampled(casesPerProtocol(8));
 const GARBLED = /undefined|NaN|Infinity|<\/|\[object| {2}|^ |^\.(?!com)|^$/;
@@ -66,18 +68,22 @@ function expectTrueHealings(run, { moments }) {
   }
 }
 
-/** Checked against a run that is computed from its start. */
-function expectEffectOfLastClick(run, { effects }) {
+/** It is computed from its start, unlike the lab's hidden runs. Two laws mostly ask for the same one. */
+function runWithout(run, faults, known: Map<string, unknown>) {
+  return known.getOrInsertComputed(faults.join(), () => runToEnd(withoutFaults(run.scenario, faults), run.protocol));
+}
+
+function expectEffectOfLastClick(run, { effects }, others) {
   const { fault, kind, together = [fault], standIns = [] } = effects.at(-1);
-  const without = runToEnd(withoutFaults(run.scenario, [...together, ...standIns]), run.protocol);
+  const without = runWithout(run, [...together, ...standIns], others);
   if (brokenClaims(run).some((claim) => !brokenClaims(without).includes(claim))) expect(kind).toBe('broken');
   else if (kind === 'broken') expect(breaksOnlyAfterLaterFault(run, without)).toBe(true);
   if (kind === 'none') expectSameVerdictsAndWork(run, without);
 }
 
-function expectAnswerToLastClick(run) {
+function expectAnswerToLastClick(run, _, others) {
   const last = run.scenario.faults.length - 1;
-  const before = runToEnd(withoutFaults(run.scenario, [last]), run.protocol);
+  const before = runWithout(run, [last], others);
   const { effect, outcome } = atOnce(answerOf(run, before.scenario));
   expect(effect.faults).toEqual([last]);
   expect(outcome.text).not.toMatch(GARBLED);
@@ -125,6 +131,7 @@ function expectCausesOnPath(run, { effects }) {
     if (verdict === 'absorbed' || verdict === 'same') expect(['fine', 'open'], text).toContain(outcomeOf(run).result);
     if (fault === undefined || ['none', 'unknown', 'absorbed'].includes(kind) || groupOf(run, fault).length > 1)
       continue;
+    checked.add('paths');
     const causes = path.filter((id) => trace.kind(id) === 'fault').map((id) => trace.subject(id));
     expect(causes, text).toEqual(expect.arrayContaining(together));
     const broken = verdicts.find(
@@ -139,6 +146,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
     const run = clickedRun(id, number);
     try {
       const story = explainRun(run);
+      const others = new Map();
       for (const law of [
         expectEveryFaultTold,
         expectColourOfAccount,
@@ -147,7 +155,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
         expectCausesOnPath,
         expectAnswerToLastClick,
       ])
-        law(run, story);
+        law(run, story, others);
     } catch (error) {
       error.message += `\n${printText(run.scenario, run.protocol)}`;
       throw error;
@@ -157,7 +165,9 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
   it.each(['action', 'deletion'])('are answered for the edit "%s"', (kind) => {
     const pick = picker(SEED, `${id}/${kind}`);
     const before = galleryRun(`${id}/${pick(gallery).path}`);
-    const run = withEdit(before, pick, kind) ?? withEdit(before, pick, 'fault');
+    const edited = withEdit(before, pick, kind);
+    checked.add('actions and deletions', Number(edited !== undefined));
+    const run = edited ?? withEdit(before, pick, 'fault');
     expectSoundEffect(run, atOnce(answerToEdit(run, before.scenario)).effect);
   });
 
@@ -169,6 +179,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
       const run = withSetting(before, pick);
       const edit = atOnce(effectBeside(run, { ...before.scenario, duration: run.scenario.duration }));
       if (run.status !== 'finished') return expect(edit.difference).toBe('unknown');
+      checked.add('settings');
       expectSoundEffect(run, edit);
       expectCausesOnPath(run, { effects: [atOnce(withPath(run, edit))] });
       if (edit.difference === 'none') expectSameVerdictsAndWork(run, before);
@@ -195,9 +206,8 @@ it.each(withWork)('$id names its work, so that a system that is down is amber', 
   const crashes = scenario.processes.map((process) => ({ kind: 'crash', at: 1, process }));
   const faults = [...scenario.faults.filter(({ kind }) => kind === 'trigger'), ...crashes];
   const advice = 'let `work` list the jobs that wait while all are down (docs/dev/protocol-parts.md)';
-  expect(['allowed', 'broken'], advice).toContain(
-    explainRun(runToEnd({ ...scenario, faults }, protocol)).outcome.result,
-  );
+  const { outcome } = atOnce(storyOf(runToEnd({ ...scenario, faults }, protocol)));
+  expect(['allowed', 'broken'], advice).toContain(outcome.result);
 });
 
 it('has a crash on its path that makes earlier work count as done', () => {
@@ -212,3 +222,5 @@ break no-causal-delivery`);
   const run = runToEnd(scenario, protocol);
   expectCausesOnPath(run, explainRun(run));
 });
+
+checked.atLeast({ paths: 6, settings: 2, 'actions and deletions': 3 });

@@ -7,8 +7,11 @@ import { clockAdvice } from '../../src/story/clocks/clock-advice.ts';
 import { type ClockFault, withClockChange } from '../../src/story/clocks/clock-change.ts';
 import { clockUse } from '../../src/story/clocks/clock-use.ts';
 import { ACTS_AND_INPUTS, haveSame } from '../../src/story/effects/reach-of-change.ts';
+import { counter } from '../support/counter.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
+
+const checked = counter();
 
 it.each(labProtocols)('a process of $id ignores just the clock faults that its control says', (protocol) => {
   for (const { text, path } of [protocol.gallery[0], protocol.gallery.at(-1)]) {
@@ -33,6 +36,7 @@ it.each(labProtocols)('a clock of $id leads somewhere, if it is used', (protocol
   const run = whole(scenario, protocol);
   const { use, best } = atOnce(clockAdvice(run, { process: scenario.processes[0], at: 0 }));
   if (best === undefined) return expect(use).toBe('none');
+  checked.add('presses');
   const edited = withClockChange(scenario, best);
   const traceOf = (one: Scenario) => whole(one, protocol).trace;
   expect(normalEdit(scenario, edited, protocol).ok).toBe(true);
@@ -58,3 +62,5 @@ it.each([
   const { scenario, protocol } = scenarioOf(`${id} duration=3s\n${flaw}`);
   expect(atOnce(clockUse(whole(scenario, protocol), 'K1', { left: Infinity }))).toBe(use);
 });
+
+checked.atLeast({ presses: 2 });

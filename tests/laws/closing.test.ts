@@ -16,10 +16,12 @@ import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { hasGoneWrong, tallyOf } from '../../src/story/outcome/tally.ts';
 import { firstBroken } from '../../src/story/standing.ts';
 import { tellClosing } from '../../src/tell/tell-closing.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { printed } from '../support/svg.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SIZES = [DECK.picture, { width: 980, height: 440 }, { width: 540, height: 280 }, { width: 390, height: 380 }];
 
 const closingOf = (run: Simulation) => atOnce(tellClosing(run, sceneNamed(run.protocol, undefined)));
@@ -45,6 +47,7 @@ describe.each(labProtocols)('the closing slide of $id', ({ id, gallery }) => {
         });
         const slide = present(closingSlide({ ...closing, figure }, size), 'slide');
         const texts = textsOf(slide);
+        checked.add('slides');
         const panels = Object.values(slide.panels);
         expect(panels.every((panel) => contains({ x: 0, y: 0, ...size }, panel))).toBe(true);
         expect(texts.filter(({ box }) => !panels.some((panel) => contains(panel, box)))).toEqual([]);
@@ -65,6 +68,7 @@ describe.each(labProtocols)('the closing slide of $id', ({ id, gallery }) => {
         ({ work, status }) =>
           status !== 'done' || !(work.isOngoing ? hasGoneWrong(present(outcomeOf(run), 'outcome')) : isSpoiled),
       );
+      checked.add('tallies', counts.length);
       expect(counts.toSorted()).toEqual(entries.map(({ tally }) => `${tally.done} of ${tally.planned}`).toSorted());
       expect(tally[0]?.kind === 'claim').toBe(firstBroken(run) !== undefined);
     }
@@ -107,3 +111,5 @@ it('ends a deck, and is a picture file only at the end and on request', () => {
     false,
   ]);
 });
+
+checked.atLeast({ slides: 10, tallies: 6 });

@@ -10,8 +10,11 @@ import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { createSession } from '../../src/store/session/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';
+import { counter } from '../support/counter.ts';
 import { expectSameRun } from '../support/expect-same.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
+
+const checked = counter();
 
 describe.each(labProtocols)('a run of $id, whatever was done to it by hand,', (protocol) => {
   const parsed = parseText(`${protocol.id} duration=200ms`, catalog);
@@ -24,6 +27,7 @@ describe.each(labProtocols)('a run of $id, whatever was done to it by hand,', (p
         const session = createSession(first, protocol);
         for (const edit of edits) session.edit(edit, 'edit');
         const { scenario } = session.getState().simulation;
+        checked.add('edits', session.getState().past.length);
         const link = encodeLink(scenario, protocol);
         const forms = [
           parseText(printText(scenario, protocol), catalog),
@@ -40,3 +44,5 @@ describe.each(labProtocols)('a run of $id, whatever was done to it by hand,', (p
     );
   });
 });
+
+checked.atLeast({ edits: 100 });

@@ -7,11 +7,13 @@ import { distanceToTrack, passesThrough } from '../../src/draw/track.ts';
 import { eventQuery } from '../../src/story/marks/mark-query.ts';
 import { MARKED_EVENTS } from '../../src/story/marks/placed-marks.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 function sample(protocol, number) {
@@ -91,6 +93,7 @@ describe.each(labProtocols)('$id', (protocol) => {
 
   it('has each arrow go forward from its send to its receipt, and each event on its lane in order', () => {
     for (const { run, layout, choices } of samples()) {
+      checked.add('arrows', layout.arrows.length);
       const along = choices.isDown ? 'y' : 'x';
       for (const [index, dot] of layout.dots.entries()) {
         expect(choices.lanes[dot.lane]).toBe(run.trace.lanes[run.trace.lane(dot.event)]);
@@ -123,6 +126,7 @@ describe.each(labProtocols)('$id', (protocol) => {
     for (const { layout } of samples()) {
       const keyOf = ({ from, words }) => `${from} ${words?.text}`;
       const labelled = layout.arrows.filter(({ label }) => label);
+      checked.add('labels', labelled.length);
       for (const arrow of labelled) {
         const others = layout.arrows.filter((one) => keyOf(one) !== keyOf(arrow));
         const nearest = Math.min(...others.map(({ points }) => gapBetween(arrow.label.box, points)));
@@ -169,6 +173,7 @@ describe.each(labProtocols)('$id', (protocol) => {
           if (sides.length > 0) expect(sides, JSON.stringify(change)).toEqual(plain.get(event).sides);
           expect([plain.has(event), dot >= (latest.get(lane) ?? 0)]).toEqual([true, true]);
           latest.set(lane, dot);
+          checked.add('sides of a cut', sides.length);
         }
       }
     }
@@ -187,3 +192,5 @@ describe.each(labProtocols)('$id', (protocol) => {
     }
   });
 });
+
+checked.atLeast({ arrows: 400, labels: 300, 'sides of a cut': 7000 });

@@ -54,5 +54,6 @@ describe('mangled input', () => {
         `${name}: ${EACH} inputs, ${understood} understood, slowest ${slowest.ms.toFixed(0)} ms (input ${slowest.input})`,
       );
     expect([...wrong].map(([sentence, text]) => `${sentence}\n${text}`)).toEqual([]);
+    expect(understood, 'inputs that were understood').toBeGreaterThan(0);
   });
 });

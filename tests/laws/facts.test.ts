@@ -41,7 +41,7 @@ function check(run, playheads) {
     expect(timesOf('fault', 'end'), text).toEqual(faultTimes(run, at));
     expect(timesOf('request'), text).toEqual(requestTimes(run, at));
   }
-  for (const { at, repeats, moments, text: words } of all) {
+  for (const { at, repeats, moments, about, text: words } of all) {
     for (const time of repeats.filter((one) => !moments.some((moment) => moment.at === one)).slice(0, 3)) {
       const { data } = atOnce(momentOfInstant(run, time)).said;
       expect(
@@ -51,7 +51,7 @@ function check(run, playheads) {
     }
     // A dropped message is shown where it is lost, and no press of Next leads to the start.
     const stop = atOnce(adjacentStop(run, at - 1, 1));
-    if (at > 0 && !words.startsWith('The network drops')) expect(stop, `${words} in\n${text}`).toBe(at);
+    if (at > 0 && about !== 'drop') expect(stop, `${words} in\n${text}`).toBe(at);
   }
   return all.length;
 }

@@ -8,11 +8,13 @@ import { fieldValue, goalNames } from '../../src/core/sim/goal/names.ts';
 import { valueText } from '../../src/core/sim/goal/print-value.ts';
 import { readGoal } from '../../src/core/sim/goal/read-goal.ts';
 import { valueOfJson } from '../../src/core/sim/goal/values.ts';
+import { counter } from '../support/counter.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { isPublished, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const WORK = 1_000;
 /** A goal's length is limited, so a longer list is compared by its length. */
 const MAX_ENTRIES = 8;
@@ -61,6 +63,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
         const goal = conditionOn(`${owner}.${field}`, json);
         const label = `${scenario.title}: ${goal}`;
         expect(JSON.parse(JSON.stringify(json)), label).toStrictEqual(json);
+        checked.add('goals');
         const read = readGoal(goal, names);
         expect(read.error ?? read.value.misfit, label).toBeUndefined();
         expect.soft(atOnce(goalWarning({ ...scenario, goal }, protocol)), label).toBeUndefined();
@@ -70,3 +73,5 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
     }
   });
 });
+
+checked.atLeast({ goals: 10 });

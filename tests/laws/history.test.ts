@@ -11,6 +11,7 @@ import { historyOf, historyUpTo } from '../../src/story/history/history.ts';
 import { lengthened } from '../../src/story/longer-run.ts';
 import { allMoments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { withRandomEdit } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
@@ -18,6 +19,7 @@ import { casesPerProtocol } from '../support/run-count.ts';
 import { labProtocols, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const EDITS = 5;
 
@@ -62,6 +64,7 @@ it.each(labProtocols)('edits of a run of $id change no earlier row, and a link h
       expect(rowsBefore(next, at), `before ${at} in\n${printText(next.scenario, next.protocol)}`).toEqual(
         rowsBefore(run, at),
       );
+      checked.add('rows', rowsBefore(run, at).length);
       run = next;
     }
     // A copy of the protocol has nothing cached.
@@ -111,6 +114,7 @@ it.each(protocols)('an edit after the key of a try of $id changes no earlier row
       // Before the try's own edit, the run is the prepared one.
       if (tried.keyAt < originOf(run).firstEditAt) expect(one.stops, tried.words).toContain(tried.keyAt);
       const { faults, processes } = run.scenario;
+      checked.add('tries');
       const at = tried.keyAt + 1;
       const edited = { ...run.scenario, faults: [...faults, { kind: 'pause', process: processes[0], at }] };
       const next = advance(rewind(run, normalScenario(edited, protocol).value)[0], Infinity);
@@ -127,3 +131,5 @@ describe.each(protocols)('the prepared stops of $id', ({ id, gallery }) => {
     }
   });
 });
+
+checked.atLeast({ rows: 100, tries: 5 });

@@ -3,9 +3,11 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { verify } from '../../src/node/api/index.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
+import { counter } from '../support/counter.ts';
 import { runText } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const IMPOSSIBLE = 'raft processes=3 duration=1s\ninitial S1 log=1,1,3\ninitial S2 log=1,2,3';
 const MESSAGE = 'The initial logs of S1 and S2 both have term 3 at index 3, but differ at index 2.';
 const violations = ({ verdicts }) => verdicts.filter(({ holds, type }) => holds === false && type === 'safety');
@@ -70,7 +72,10 @@ it.each(protocols)('$id: no initial counter breaks a claim that holds without it
       .filter((field) => protocol.parseInitial({ [field]: 7 }, id).ok)
       .map((field) => `initial ${id} ${field}=7`),
   );
+  checked.add('counters', lines.length);
   expect(
     lines.filter((line) => claims(runText(`${text}\n${line}`)).some((one) => !claims(usual).includes(one))),
   ).toEqual([]);
 });
+
+checked.atLeast({ counters: 10 });

@@ -2,11 +2,14 @@ import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Fault, Scenario } from '../../src/core/model/scenario.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
+import { counter } from '../support/counter.ts';
+import { expectSame } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 import { BROKEN_CLAIM, eventsOf, printed, whole } from './run.ts';
 
+const checked = counter();
 const SECOND = 1_000_000;
 
 afterEach(() => {
@@ -56,7 +59,9 @@ describe.each(protocols)('a run of $id', (protocol) => {
         const flights = (of: Scenario) => flightsOf(whole(of, protocol));
         const [usual, without] = [flights(calm), flights({ ...calm, faults: [cut] })];
         for (const [message, flight] of without) {
-          if (!message.startsWith(`${a}-${b}.`) && usual.has(message)) expect(flight).toBe(usual.get(message));
+          if (message.startsWith(`${a}-${b}.`) || !usual.has(message)) continue;
+          expectSame(flight, usual.get(message));
+          checked.add('flights');
         }
       }),
       RUNS,
@@ -88,3 +93,5 @@ function flightsOf({ trace }: ReturnType<typeof whole>): Map<string, string> {
   }
   return flights;
 }
+
+checked.atLeast({ flights: 1000 });

@@ -16,9 +16,11 @@ import { isSolved, selectedBy, truthOf } from '../../src/teach/lesson/truth.ts';
 import { ANY_OTHER, reasonForPress } from '../../src/teach/lesson/wrong-presses.ts';
 import { sceneAt } from '../../src/tell/still-scene.ts';
 import { answersTo } from '../support/answers.ts';
+import { counter } from '../support/counter.ts';
 import { findText as gallery, runText } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const VIEWS = ['cluster', 'timeline', 'state', 'claims', 'rules', 'events', 'scenario'];
 
 function sure(text: ReturnType<typeof sourceText>): string {
@@ -150,6 +152,7 @@ describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
         wrong.filter((given) => !reasonForPress(question, given, simulation)),
         place,
       ).toEqual([]);
+      checked.add('wrong presses', wrong.length);
       const named = (question.wrong ?? []).flatMap(({ text }) => (text === ANY_OTHER ? [] : text.split(', ')));
       expect(wrong, place).toEqual(expect.arrayContaining(named));
     }
@@ -163,6 +166,7 @@ describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
         const where = `${place}: ${choice.text}`;
         expect(choice.reason, where).toBeTruthy();
         if (choice.run === undefined) continue;
+        checked.add('wrong choices that play');
         const { reached } = runText(sure(sourceText(choice.run, text, gallery)));
         expect(choice.until ?? reached, where).toBeLessThanOrEqual(reached);
         expect(choice.until ?? reached, where).toBeGreaterThanOrEqual(
@@ -190,3 +194,5 @@ describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
 it('the answers are those that were last looked at', async () => {
   await expect(`${answers.join('\n')}\n`).toMatchFileSnapshot(join(import.meta.dirname, '../runs/lessons.answers'));
 });
+
+checked.atLeast({ 'wrong presses': 2000, 'wrong choices that play': 70 });

@@ -2,19 +2,21 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { afterGoOn, validRun } from '../../src/story/longer-run.ts';
 import { plannedAccountOf, runOnUntil } from '../../src/story/outcome/account.ts';
 import { resultOf } from '../../src/story/outcome/outcome.ts';
 import { firstBroken } from '../../src/story/standing.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
-import { casesPerProtocol } from '../support/run-count.ts';
+import { counter } from '../support/counter.ts';
+import { casesPerProtocol, IS_LONG } from '../support/run-count.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const PRESSES = 3;
 
-const greens = [];
-/** Their trouble comes later than the lab looks. */
-const excused = [];
+/** Trouble may come later than the lab looks, but none of the usual cases has any. */
+const IS_USUAL = process.env.LIGHTCONE_SEED === undefined && !IS_LONG;
 
 /** Grey is no trouble: work can be under way at any end. */
 function firstInTrouble(run, presses) {
@@ -35,14 +37,13 @@ const cases = labProtocols.flatMap(({ id }) =>
 it.each(cases)('$id stays green in case $number', ({ id, number }) => {
   const run = clickedRun(id, number);
   if (atOnce(resultOf(run)) !== 'fine') return;
-  const text = printText(run.scenario, run.protocol);
-  greens.push(text);
+  checked.add('green runs');
   const longer = firstInTrouble(run, PRESSES);
   if (longer === undefined) return;
-  if (showsTroubleItself(longer)) expect(longer.reached, text).toBeGreaterThan(runOnUntil(run));
-  excused.push(text);
+  const text = printText(run.scenario, run.protocol);
+  const inSight = runToEnd({ ...longer.scenario, duration: Math.min(longer.reached, runOnUntil(run)) }, run.protocol);
+  expect(showsTroubleItself(inSight), text).toBe(false);
+  expect(IS_USUAL, `trouble after the lab has stopped looking:\n${text}`).toBe(false);
 });
 
-it('excuses fewer than one green run in twenty', () => {
-  expect(20 * excused.length, excused.join('\n')).toBeLessThan(Math.max(greens.length, 1));
-});
+checked.atLeast({ 'green runs': 2 });

@@ -9,11 +9,13 @@ import { MAP_FAULTS } from '../../src/story/map/map-figure.ts';
 import { shareAt } from '../../src/story/map/map-plan.ts';
 import { timesKnownBy } from '../../src/story/map/places.ts';
 import { shownSeverity } from '../../src/story/map/trial-result.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { faultOfTime, kindWith } from '../support/map-places.ts';
 import { IS_LONG, sampled } from '../support/run-count.ts';
 import { isPublished, protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const SIZES = [
   { width: 344, height: 420 },
@@ -41,6 +43,7 @@ describe.each(cases.slice(0, sampled(cases.length)))('the %s map of %s', { timeo
 
   it('has at each time that it shows as known the effect of the run made there', () => {
     const { run, map } = open();
+    checked.add('rows', map.rows.length);
     for (let index = 0; index < TIMES_PER_MAP && map.rows.length > 0; index += 1) {
       const { target, samples } = map.rows[index % map.rows.length];
       const sample = samples[hash(SEED, `${name}/${index}`) % samples.length];
@@ -83,3 +86,5 @@ describe.each(cases.slice(0, sampled(cases.length)))('the %s map of %s', { timeo
     }
   });
 });
+
+checked.atLeast({ rows: 2 });

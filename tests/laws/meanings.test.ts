@@ -11,12 +11,14 @@ import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';
+import { counter } from '../support/counter.ts';
 import { targetsOf, variantsOf } from '../support/fault-targets.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { brokenClaims } from '../support/run-queries.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const FIRST_SEED = (1000 * Number(process.env.LIGHTCONE_SEED ?? 1)) % 2 ** 31;
 
 /** The traces fix the fault so long after the last vote is sent, µs. A faster vote arrives before it. */
@@ -50,13 +52,14 @@ describe.each(protocols)('$id', (protocol) => {
       const label = `seed ${scenario.seed}, delay ${scenario.network.delay}`;
       expect(targetsOf(other), label).not.toContain('moot');
       if (VOTE_MAY_ARRIVE.includes(name) && scenario.network.delay[0] < AFTER_LAST_VOTE) continue;
+      checked.add('variants');
       expect(targetsOf(other), label).toEqual(targetsOf(run));
       if (!RESULT_MAY_DIFFER.includes(name)) expect(brokenClaims(other), label).toEqual(brokenClaims(run));
     }
   });
 
   it.each(gallery)('$path is known as that run in both forms, and its faults also after an edit', (one) => {
-    for (const run of [runText(one.text), runText(asMeant(one))]) {
+    for (const run of [runText(one.text), galleryRun(`${protocol.id}/${one.path}`)]) {
       expect(originOf(run)).toMatchObject({ gallery: one, isEdited: false, ownFaults: [], keyAt: one.keyAt });
       expect(sameGalleryRun(run)).toBe(one);
       const edited = runToEnd({ ...run.scenario, seed: run.scenario.seed + 1 }, protocol);
@@ -76,3 +79,5 @@ describe.each(protocols)('$id', (protocol) => {
     }
   });
 });
+
+checked.atLeast({ variants: 40 });

@@ -8,11 +8,13 @@ import { diagramChoices } from '../../src/draw/diagram/space-time/choices.ts';
 import { messageWords } from '../../src/draw/diagram/space-time/message-looks.ts';
 import { wordsOfMessage } from '../../src/draw/scene/input/messages.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { boxesOf, pageDrawer } from '../support/page-scene.ts';
 import { momentTimes, pictureDefects, SIZES } from '../support/scenes.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const MESSAGES = 300;
 const MOMENTS = 6;
 
@@ -29,6 +31,7 @@ describe.each(labProtocols.filter(({ gallery }) => gallery.length > 0))('$id', (
     expect(traceHash(typed.trace)).toBe(traceHash(plain.trace));
     const inDiagram = messageWords(typed, diagramChoices(typed));
     for (const send of eventsOfKind(typed.trace, 'send').slice(0, MESSAGES)) {
+      checked.add('labels');
       const words = wordsOfMessage(typed, typed, send);
       for (const label of [words, inDiagram(send)]) expect(label.split(/[ :,]/)[0]).toBe(typed.trace.word(send));
       expect(numbersIn(words)).toEqual(numbersIn(wordsOfMessage(plain, plain, send)));
@@ -43,8 +46,12 @@ describe.each(labProtocols.filter(({ gallery }) => gallery.length > 0))('$id', (
       for (const at of momentTimes(plain).slice(0, MOMENTS)) {
         const [before, after] = [drawPlain(at), drawTyped(at)];
         expect(boxesOf(after)).toEqual(boxesOf(before));
-        if (pictureDefects(before, before.input).length === 0) expect(pictureDefects(after, after.input)).toEqual([]);
+        const [usual, defects] = [before, after].map((picture) => pictureDefects(picture, picture.input));
+        expect(defects.length, defects.join()).toBeLessThanOrEqual(usual.length);
+        checked.add('pictures');
       }
     }
   });
 });
+
+checked.atLeast({ labels: 300, pictures: 40 });

@@ -17,12 +17,15 @@ import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { idOfStep } from '../../src/teach/lesson/step-ids.ts';
 import { originOf, runTextAt, sourceText } from '../../src/teach/lesson/step-run.ts';
 import { truthOf } from '../../src/teach/lesson/truth.ts';
+import { counter } from '../support/counter.ts';
 import { failureTexts, runWithCode } from '../support/failure-runs.ts';
 import { findText, galleryRun, runText, textOf } from '../support/gallery-run.ts';
 import { type FaultName, namedFaults, without } from '../support/named-faults.ts';
 import { isTested, protocols } from '../support/tested-protocols.ts';
 import { NOT_BLAMED, RESULTS } from './named-results.ts';
 import { scenarioOf } from './run.ts';
+
+const checked = counter();
 
 interface Statement {
   readonly words: string;
@@ -36,8 +39,8 @@ interface Statement {
 const query = (text: string) => (run: Simulation) => holds(run, readCondition(text).value);
 const endsBadly = (run: Simulation) => ['broken', 'allowed'].includes(outcomeOf(run).result);
 
-function isCause(run: Simulation, fault: FaultName, { name, result }: Statement): boolean {
-  const other = without(run, fault);
+/** `other` is the run without the fault. */
+function isCause(run: Simulation, other: Simulation, fault: FaultName, { name, result }: Statement): boolean {
   if (result !== undefined) return result(run) !== result(other);
   const stated = RESULTS[name]?.[fault];
   if (stated !== undefined) return query(stated)(run) && !query(stated)(other);
@@ -49,13 +52,16 @@ function isCause(run: Simulation, fault: FaultName, { name, result }: Statement)
 /** A line for each fault that is named and is no cause. */
 function falseCauses(statements: readonly Statement[], runs = new Map<string, Simulation>()): readonly string[] {
   const passed = new Set<string>();
+  const others = new Map<string, Simulation>();
   return statements.flatMap((statement) => {
     const { words, name, text, result } = statement;
     return namedFaults(words, (runs.get(text) ?? scenarioOf(text)).scenario).flatMap((fault) => {
       if (NOT_BLAMED[fault]?.some((phrase) => words.includes(phrase))) return [];
       if (result === undefined && passed.has(fault + text)) return [];
       if (!runs.has(text)) runs.set(text, findText(name) === text ? galleryRun(name) : runText(text));
-      if (!isCause(runs.get(text), fault, statement)) return `${name}, ${fault}: ${words}`;
+      checked.add('causes');
+      const other = others.getOrInsertComputed(fault + text, () => without(runs.get(text), fault));
+      if (!isCause(runs.get(text), other, fault, statement)) return `${name}, ${fault}: ${words}`;
       if (result === undefined) passed.add(fault + text);
       return [];
     });
@@ -156,3 +162,5 @@ it('the lists of results and of phrases have no entry whose text is gone', () =>
   expect(Object.keys(RESULTS).filter((name) => !names.includes(name))).toEqual([]);
   expect(phrases.filter((phrase) => !all.some(({ words }) => words.includes(phrase)))).toEqual([]);
 });
+
+checked.atLeast({ causes: 90 });

@@ -23,9 +23,12 @@ import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts
 import { refusalText } from '../../src/store/refusal.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';
+import { counter } from '../support/counter.ts';
 import { findText } from '../support/gallery-run.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
+
+const checked = counter();
 
 type Run = Pick<EditPoint, 'scenario' | 'protocol'>;
 
@@ -71,6 +74,7 @@ function complaintsAbout(offers: readonly Offer[], { scenario, protocol }: Run):
   return offers.flatMap(({ title, label, edit, obstacle, note }) => {
     const edited = edit(scenario);
     const result = normalEdit(scenario, edited, protocol);
+    checked.add('edits', Number(result.ok && edited !== scenario));
     const refusal = result.ok ? undefined : refusalText(result.error, edited, label);
     if (obstacle === undefined && (!result.ok || edited === scenario)) return [`${label} fails: ${refusal}`];
     return [title, obstacle, note, refusal].filter((text) => text !== undefined && CODE.test(text));
@@ -130,3 +134,5 @@ it('the controls in the task of every lesson work or say why not', () => {
     for (const at of [0, Math.round(run.scenario.duration / 2)])
       expect(complaintsAbout([...offersAt(pointOf(run, at)), ...castOffers(run).flat()], run)).toEqual([]);
 });
+
+checked.atLeast({ edits: 2000 });

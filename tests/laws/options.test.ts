@@ -4,8 +4,11 @@ import { unmetNeed, usersOf } from '../../src/core/scenario/validate/option-fit.
 import { advance, begin, passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { shownClaims } from '../../src/story/standing.ts';
 import { tellRun } from '../../src/tell/tell-run.ts';
+import { counter } from '../support/counter.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { eventsOf, scenarioOf } from './run.ts';
+
+const checked = counter();
 
 // A count that does not say `integer` would be a duration of a few µs.
 it.each(protocols)('the options of $id have fallbacks within their bounds', ({ options }) => {
@@ -85,6 +88,7 @@ describe.each(protocols.filter(({ options }) => options.some(({ perProcess }) =>
     'a value of $id for each of its users is the same as one for the whole run',
     (option) => {
       for (const run of runsThatNeed(option, gallery, protocol).take(RUNS_PER_OPTION)) {
+        checked.add('runs');
         const other = singly(run, option);
         const label = JSON.stringify(run.scenario.options);
         expect(firstDifference(run, other), label).toBeUndefined();
@@ -94,3 +98,5 @@ describe.each(protocols.filter(({ options }) => options.some(({ perProcess }) =>
     },
   );
 });
+
+checked.atLeast({ runs: 30 });

@@ -4,11 +4,13 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { momentOfEvent } from '../../src/story/moments/moment.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 /** Pauses a process just before it would change its role. The run ends when it wakes. */
@@ -29,6 +31,7 @@ it.each(protocols)('a sentence of $id reads the role that its event has taken', 
     const text = printText(run.scenario, protocol);
     const first = trace.countAt(run.reached - 1);
     for (const event of trace.steps('role', first)) {
+      checked.add('roles');
       const { snapshot } = occasionAt(run, event).world().processes[trace.lane(event)];
       expect(protocol.roleOf(snapshot, undefined), text).toEqual(trace.seen(event).detail);
     }
@@ -36,3 +39,5 @@ it.each(protocols)('a sentence of $id reads the role that its event has taken', 
       expect(momentOfEvent(run, event)?.text ?? '', text).not.toMatch(/undefined|NaN/);
   }
 });
+
+checked.atLeast({ roles: 4 });

@@ -1,11 +1,12 @@
 /** After any sequence of presses each server is where it was, in any scene, and a wrong clock shows at every size. */
 
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
 import { removeFault } from '../../src/store/edits.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { boxesOf, pageScene, withRandomEdit, withRequest } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
@@ -13,6 +14,7 @@ import { casesPerProtocol } from '../support/run-count.ts';
 import { momentTimes, SIZES } from '../support/scenes.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const CLIENTS = 5;
 
@@ -36,9 +38,6 @@ const EXCEPTIONS = {
     after.input.run.protocol.id === 'links' && hasForger(before) !== hasForger(after),
 };
 
-const counts = {};
-afterAll(() => console.info(counts));
-
 /** `ids`: the processes that must stay. */
 function changeBetween(before, after, ids) {
   const boxes = boxesOf(after);
@@ -58,8 +57,10 @@ function* pressesOn(start, pick) {
   let run = start;
   if (run.scenario.faults.length > 0) {
     const edited = normalScenario(removeFault(pick([...run.scenario.faults.keys()]))(run.scenario), protocol);
-    if (edited.ok) run = runToEnd(edited.value, protocol);
-    yield ['a fault less', run];
+    if (edited.ok) {
+      run = runToEnd(edited.value, protocol);
+      yield ['a fault less', run];
+    }
   }
   run = withRandomEdit(run, pick);
   yield ['an edit', run];
@@ -67,6 +68,7 @@ function* pressesOn(start, pick) {
     const edited = withRequest(run, pick, true);
     if (edited === undefined || edited.scenario.clients.length === run.scenario.clients.length) return;
     run = edited;
+    checked.add('added clients');
     yield [`client ${run.scenario.clients.length}`, run];
   }
 }
@@ -97,7 +99,7 @@ describe.each(scenes)('$id as $figure', ({ id, gallery, figure }) => {
         const ids = edited.scenario.clients.length > clients.length ? processes : [...processes, ...clients];
         for (const [index, after] of picturesOf(edited).entries()) {
           const change = changeBetween(first[index], after, ids);
-          counts[change] = (counts[change] ?? 0) + 1;
+          checked.add(change);
           const boxes = JSON.stringify([first[index], after].map((one) => [...boxesOf(one)]));
           expect(change, `${press}, ${sizes[index].width} px, at ${at}: ${boxes}`).toBeDefined();
         }
@@ -132,3 +134,5 @@ describe.each(scenes)('$id as $figure', ({ id, gallery, figure }) => {
     }
   });
 });
+
+checked.atLeast({ 'nothing moves': 40, 'added clients': 10 });

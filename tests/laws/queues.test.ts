@@ -3,10 +3,13 @@ import { expect, it } from 'vitest';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { arrangeScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { counter } from '../support/counter.ts';
 import { IS_LONG } from '../support/run-count.ts';
 import { SIZES, sceneOf } from '../support/scenes.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
+
+const checked = counter();
 
 it.each(IS_LONG ? protocols : protocols.slice(0, 4))('$id shows the length of each queue', (protocol) => {
   const { scenario } = scenarioOf(protocol.gallery[0].text);
@@ -18,6 +21,9 @@ it.each(IS_LONG ? protocols : protocols.slice(0, 4))('$id shows the length of ea
     const input = inputAt(at);
     const { labels } = arrangeScene(withNeedsOf(needs, input), SIZES.laptop)(input);
     const shown = labels.flatMap((one) => (one.label && /(?:^|queue(?: full)?: )(\d+)$/.exec(one.text)?.[1]) || []);
+    checked.add('queues', shown.length);
     expect(shown.map(Number)).toEqual(passingWorld(run, at).processes.flatMap(({ queued }) => queued || []));
   }
 });
+
+checked.atLeast({ queues: 2 });

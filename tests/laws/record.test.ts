@@ -14,12 +14,14 @@ import { arrowEnds } from '../../src/draw/timeline/messages/arrow-ends.ts';
 import { handlerOf, hasArrived, triggeringMessage } from '../../src/story/find-messages.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { timelineOf } from '../support/timeline.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const PHONE = { width: 374, height: 440 };
 
@@ -78,6 +80,7 @@ function missingMessages({ laneArea }) {
   const arrows = arrowsOf(laneArea);
   const counted = excerpt.folds.flatMap(heldBy);
   const shown = new Set([...arrows, ...counted]);
+  checked.add('messages', shown.size);
   return [
     ...sendsIn(laneArea, scale.window.from, endOf(laneArea))
       .filter((send) => !shown.has(send))
@@ -96,6 +99,7 @@ function wrongCounts({ laneArea, folds }) {
   return excerpt.folds.flatMap((fold) => {
     const sends = heldBy(fold).filter((id) => trace.kind(id) === 'send' && trace.at(id) <= known);
     if (!sends.some((send) => wanted.has(send))) return [];
+    checked.add('folds');
     const done = fold.exchanges
       .flatMap(({ events }) => events)
       .filter((id) => trace.kind(id) === 'respond' && trace.at(id) <= known && trace.extra(id).status === 'ok');
@@ -136,6 +140,7 @@ function repliesAlone({ laneArea }) {
     const { direction } = protocol.messages.find(({ type }) => type === trace.word(send)) ?? {};
     const request = direction === 'reply' ? triggeringMessage(trace, send) : undefined;
     const isDue = request !== undefined && trace.from(request) !== trace.to(request);
+    checked.add('replies', Number(isDue));
     return isDue && trace.at(send) >= scale.window.from && !arrows.has(request)
       ? [`${trace.address(send)} has no request`]
       : [];
@@ -159,6 +164,7 @@ function skippedEvents({ laneArea, layers }) {
   return rows.ordered.flatMap(({ lane, y }) => {
     const own = stamps.filter((box) => Math.abs(box.y + box.height / 2 - y) < 1).sort((a, b) => a.x - b.x);
     return pairs(own).flatMap(([a, b]) => {
+      checked.add('gaps between timestamps');
       const isBetween = (x) => x > a.x + a.width && x < b.x;
       const skipped = events.find((id) => trace.lane(id) === lane && isBetween(xOf(scale, trace.at(id))));
       const isMarked = dots.some(([x, dotY]) => Math.abs(dotY - y) < 1 && x > a.x && x < b.x);
@@ -237,3 +243,5 @@ describe('a timeline that was made wrong', () => {
     expect(defectsOf({ ...drawn, layers: { ...drawn.layers, stamps } }).join()).toContain('between two timestamps');
   });
 });
+
+checked.atLeast({ messages: 5000, folds: 10, replies: 100, 'gaps between timestamps': 6 });

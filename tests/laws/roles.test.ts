@@ -1,8 +1,10 @@
 /** Every role makes a sentence, and belongs to the kinds of process that take it. */
 import { describe, expect, it } from 'vitest';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const RUNS = 3;
 const VERB = /^[a-z]+s\b/;
 const BROKEN = /^is (?:[a-z]+[^su ]s\b|accepted|promised|decided|.*,)/;
@@ -26,6 +28,7 @@ describe.each(protocols)('$id', (protocol) => {
     }
     const seen = [...taken.values()].flatMap((roles) => [...roles]);
     for (const [machine, process] of members) {
+      checked.add('kinds');
       const offered = protocol.rolesOf(process);
       expect(offered, process).toEqual(expect.arrayContaining([...taken.get(machine)]));
       const own = [...taken.get(machine), ...Object.keys(machine.states ?? {})];
@@ -34,3 +37,5 @@ describe.each(protocols)('$id', (protocol) => {
     }
   });
 });
+
+checked.atLeast({ kinds: 3 });

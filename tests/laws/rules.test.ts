@@ -21,6 +21,7 @@ import { pictureIds } from '../../src/story/figure-titles.ts';
 import { occasionAt, tellByProtocol } from '../../src/story/moments/decision-telling.ts';
 import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { randomText } from '../support/random-rule.ts';
@@ -29,6 +30,7 @@ import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const GARBLED = /undefined|NaN|Infinity|<\/|\[object|Lightcone bug/;
 /** In SVG, `</` ends an element, and a tag that is left in a text is escaped. */
@@ -134,9 +136,13 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
       expect(run.status).toBe('finished');
       // Only a recorded decision can make the run differ.
       if (hasDifference(run, 0, run.reached)) expect(hasDeparted(run)).toBe(true);
-      else expect(traceHash(run.trace)).toBe(traceHash(runToEnd(base, protocol).trace));
-      if (!hasDeparted(run)) expectToldAsOriginal(run, runToEnd(base, protocol));
+      else {
+        const original = opened.scenario.flaws.length === 0 ? opened : runToEnd(base, protocol);
+        expect(traceHash(run.trace)).toBe(traceHash(original.trace));
+        if (!hasDeparted(run)) expectToldAsOriginal(run, original);
+      }
       expectToldAndDrawn(run, pick);
+      checked.add(hasDeparted(run) ? 'departed' : 'not departed');
     } catch (error) {
       error.message += `\n${text}`;
       throw error;
@@ -174,3 +180,5 @@ it.each(['enough-votes "true"', 'enough-votes "false"', 'follower-commit "7"'])(
     expect(moments.map(({ text }) => text)).toContainEqual(expect.stringMatching(DEPARTURE));
   },
 );
+
+checked.atLeast({ departed: 3, 'not departed': 3 });

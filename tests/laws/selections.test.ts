@@ -13,11 +13,13 @@ import { valueOfJson } from '../../src/core/sim/goal/values.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { saidBy } from '../../src/core/sim/selection/said.ts';
 import { eventText } from '../../src/core/sim/selection/selection.ts';
+import { counter } from '../support/counter.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const WORK = 1_000;
 
 /** `term=2`, for each field with a value that needs no quotes. */
@@ -70,7 +72,11 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
         .map((test) => `${process.id}.${test}`)
         .slice(0, 8)
         .join(' and ');
-      if (state !== '') expect(reachedAt(state), state).toBeLessThanOrEqual(at);
+      if (state === '') continue;
+      expect(reachedAt(state), state).toBeLessThanOrEqual(at);
+      checked.add('states');
     }
   });
 });
+
+checked.atLeast({ states: 8 });

@@ -20,12 +20,14 @@ import { tryFault } from '../../src/story/map/fault-map.ts';
 import { placesOf } from '../../src/story/map/places.ts';
 import { planMap } from '../../src/story/map/plan.ts';
 import { findOutcome } from '../../src/story/outcome/outcome.ts';
+import { counter } from '../support/counter.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const WORK = 600;
 const PLACEHOLDER = /\b1,?000(\.\d+)?\ss\b|[ .]2000000\b/;
 
@@ -75,6 +77,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
       const removing = casts.flatMap(({ smaller }) => (smaller ? setCast(smaller, protocol) : []));
       for (const edit of [...keeping, ...removing])
         expect(printText(edit(run.scenario), protocol), text).toBe(printText(edit(scenario), protocol));
+      checked.add('staged lines', meaningsOf(scenario).length);
       const kept = expect.arrayContaining(meaningsOf(scenario));
       for (const edit of keeping) expect(meaningsOf(edit(run.scenario)), text).toEqual(kept);
 
@@ -87,6 +90,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
         const isOver = world.processes.every(({ client, status }) => client || status === 'crashed');
         const moves = offersIn(held, world).flatMap((offer) => offer.moves);
         if (moves.length === 0 && isOver && scenario.model.process === 'crash-stop') break;
+        checked.add('moves');
         const next = withMove(held, world, pick(moves));
         expect(meaningsOf(next.scenario), text).toEqual(kept);
         played = { run: amend(held, next.scenario), at: next.at };
@@ -115,3 +119,5 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
     }
   });
 });
+
+checked.atLeast({ 'staged lines': 10, moves: 10 });

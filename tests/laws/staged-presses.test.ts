@@ -13,11 +13,13 @@ import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, changeFault } from '../../src/store/edits.ts';
 import { eventFor, following } from '../../src/store/stage-edit.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';
+import { counter } from '../support/counter.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const WORK = 1_500;
 
 describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
@@ -43,6 +45,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
       expect(query.ok && eventOf(run, query.value), queryFor(run, event)).toBe(event);
       const condition = conditionFor(run, event);
       if (condition === undefined) continue;
+      checked.add('conditions');
       const probe = staged({ line: { kind: 'crash', process: 'it', at: 0 }, condition }, run.scenario);
       const { faults } = runToEnd(addFault(probe)(run.scenario), protocol).scenario;
       expect(faults.at(-1).staged.met?.event, condition).toBe(event);
@@ -54,6 +57,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
       const like = run.trace.kind(event) === 'send' ? likeOffers(run, event, { kind: 'drop' }) : [];
       const offer = pick([afterOffer(run, event, '', pick(['crash', 'pause'])), ...like]);
       if (offer.obstacle !== undefined) continue;
+      checked.add('faults');
       const edited = offer.edit(run.scenario);
       const index = run.scenario.faults.length;
       const plain = runToEnd(normalScenario(edited, protocol).value, protocol);
@@ -81,3 +85,5 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
     }
   });
 });
+
+checked.atLeast({ conditions: 7, faults: 8 });

@@ -6,12 +6,14 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
+import { counter } from '../support/counter.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const WORK = 1_000;
 
 /** A line that nobody or nothing matched is moot, and in the resolved form only late. Its event shifts the later ids. */
@@ -35,6 +37,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
 
   it('gives the events and verdicts of its resolved form, and prints as it was written', () => {
     for (const { run, text } of samples()) {
+      checked.add('staged runs', Number(hasStaged(run.scenario)));
       const plain = plainScenario(run);
       expect(hasStaged(plain)).toBe(false);
       const resolved = runToEnd(plain, protocol);
@@ -67,3 +70,5 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
     }
   });
 });
+
+checked.atLeast({ 'staged runs': 6 });

@@ -10,9 +10,11 @@ import { moments } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';
 import { shownMoment } from '../../src/tell/moment-at.ts';
+import { counter } from '../support/counter.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
 
+const checked = counter();
 const site = { template: readFileSync('index.html', 'utf8'), base: 'https://example.org/lab/' };
 const routes = await pageRoutes();
 const addressOf = (route: string) => site.base + pathOfRoute(route);
@@ -50,6 +52,7 @@ describe('a static page', () => {
     expect(html.match(/<style|<script(?![^>]* src=)|="[^"]*\b(?:NaN|undefined)\b/)?.[0]).toBeUndefined();
     expect(html.length).toBeLessThan(600_000);
     if (page.run === undefined) return;
+    checked.add('figures');
     expect(html.match(/<div class="\w+"><svg.*?<\/div>/gs)?.map((svg) => svg.includes('<text'))).toEqual([
       true,
       true,
@@ -98,3 +101,5 @@ describe('a static page', () => {
     expect(html).toContain(`<h1>${escapeXml(text)}</h1>`);
   });
 });
+
+checked.atLeast({ figures: 5 });

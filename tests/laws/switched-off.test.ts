@@ -6,9 +6,12 @@ import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { ruleLacks } from '../../src/core/scenario/sections-off.ts';
 import { unmetNeed } from '../../src/core/scenario/validate/option-fit.ts';
 import { advance, begin } from '../../src/core/sim/engine/simulation.ts';
+import { counter } from '../support/counter.ts';
+import { everyOther } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
+const checked = counter();
 const MAX_WORK = 1500;
 
 function valuesOf({ kind, choices, fallback, min, max }) {
@@ -40,9 +43,12 @@ describe.each(protocols)('in $id', (protocol) => {
 
   const switches = [...new Set(needsOf({ ...protocol, options: [] }).map(optionOf))];
   it.each(switches)('no process asks a rule that $id has switched off', (option) => {
-    for (const scenario of gallery().flatMap((one) => withEachValue(one, option))) {
+    for (const scenario of everyOther(gallery()).flatMap((one) => withEachValue(one, option))) {
       const off = rulesOf(protocol).filter((rule) => ruleLacks(rule, scenario, protocol));
-      const uses = usesIn(() => advance(begin(scenario, protocol), scenario.duration, MAX_WORK));
+      if (off.length === 0) continue;
+      checked.add('rules', off.length);
+      const only = off.map(({ id }) => id);
+      const uses = usesIn(() => advance(begin(scenario, protocol), scenario.duration, MAX_WORK), { only });
       const asked = off.filter(({ id, source }) => uses.some(({ rule }) => rule.id === id && rule.source === source));
       expect(
         asked.map(({ id }) => id),
@@ -53,12 +59,16 @@ describe.each(protocols)('in $id', (protocol) => {
 
   it.each(protocol.options.filter(({ needs }) => needs))('the option $id changes nothing while it is off', (option) => {
     const off = gallery()
-      .flatMap((one) => withEachValue(one, optionOf(option.needs)))
-      .filter((one) => unmetNeed(option, one, protocol));
+      .map((run) => withEachValue(run, optionOf(option.needs)).filter((one) => unmetNeed(option, one, protocol)))
+      .filter(({ length }) => length > 0);
     expect(off).not.toEqual([]);
-    for (const scenario of off) {
-      const traces = new Set(withEachValue(scenario, option).map(eventsOf));
+    for (const scenario of everyOther(off).flat()) {
+      const variants = withEachValue(scenario, option);
+      const traces = new Set(variants.map(eventsOf));
+      checked.add('options', Number(variants.length > 1));
       expect(traces.size, `${scenario.title} ${JSON.stringify(scenario.options)}`).toBeLessThan(2);
     }
   });
 });
+
+checked.atLeast({ rules: 4000, options: 300 });

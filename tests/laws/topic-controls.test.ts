@@ -18,7 +18,11 @@ import { runAfterEdit } from '../../src/store/follow-edit.ts';
 import { galleryScenario } from '../../src/story/origin.ts';
 import { shownClaims } from '../../src/story/standing.ts';
 import * as reasons from '../../src/strings/en/topic-controls.ts';
+import { counter } from '../support/counter.ts';
+import { galleryRun } from '../support/gallery-run.ts';
 import { isPublished, protocols } from '../support/tested-protocols.ts';
+
+const checked = counter();
 
 /** In characters, so that each fits its place in the column. */
 const LONGEST = { action: 26, setting: 22, choice: 24 };
@@ -45,7 +49,7 @@ const hasTopic = (protocol) => isPublished(protocol) && protocol.id !== 'skeleto
 
 function opened(protocol, path) {
   const gallery = protocol.gallery.find((one) => one.path === path) ?? protocol.gallery[0];
-  return runToEnd(galleryScenario(gallery, protocol), protocol);
+  return galleryRun(`${protocol.id}/${gallery.path}`);
 }
 
 function edited({ scenario, protocol }, edit, name) {
@@ -93,6 +97,7 @@ function pressedAt(run, action, cursor, name) {
       expect(NEVER_COMES, `${name} finds its target`).toContain(`${run.protocol.id}: ${titleOfAction(run, action)}`);
     return `${printFaultLine(fault)} [${wait?.text ?? 'now'}: ${fault.process ?? ''} ${at}]`;
   });
+  checked.add('presses');
   expect(requests.length + faults.length, name).toBeGreaterThan(0);
   return [...faults, ...requests.map((one) => `${one.client} ${printOperation(one)}`), offer.value.note ?? []]
     .flat()
@@ -150,6 +155,7 @@ describe.each(protocols.filter(hasTopic))('the controls of $id', (protocol) => {
     for (const setting of protocol.controls(run.scenario).settings) {
       const { kind, title, range, textOf } = shownSetting(run, setting);
       if (kind !== 'slider') continue;
+      checked.add('sliders');
       for (let value = range.from; value <= range.to; value += range.step)
         expect(digitsOf(textOf(value)), `${title}: ${textOf(value)}`).toBe(digitsOf(String(value)));
     }
@@ -225,3 +231,5 @@ describe.each(protocols.filter(hasTopic))('in every gallery run of $id', (protoc
       ).toBe(true);
   });
 });
+
+checked.atLeast({ sliders: 3, presses: 20 });

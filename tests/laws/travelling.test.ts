@@ -10,12 +10,14 @@ import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { visibilityIn } from '../../src/story/marks/visibility.ts';
 import { isRoutine } from '../../src/story/notable.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { pageDrawer } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { momentTimes, SIZES, throughWalls } from '../support/scenes.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const INSTANTS = 8;
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
@@ -44,16 +46,17 @@ function travelling({ run, world, moment, only }) {
 
 function defectsOf(picture) {
   const { focus, flights, input } = picture;
-  const expected = travelling(input);
   const isDrawn = ({ send, from, to }) =>
     focus.some((one) => one.message?.send === send && one.arrow.length > 0) ||
     focus.some((one) => one.count > 1 && one.from === from && one.to === to) ||
     flights.some(({ message }) => message.send === send);
   const isSample = input.world.drawnOneIn > 1 && picture.ground.some(({ text }) => /^1 in \d+/.test(text));
+  // A picture that says it shows one message in so many must show those.
+  const isDue = ({ send }) => !isSample || input.world.drawnFlights.some((one) => one.send === send);
+  const expected = travelling(input).filter(isDue);
+  checked.add('messages', expected.length);
   const isDashed = ({ arrow }) => arrow.some(({ dash, opacity = 1 }) => dash && opacity > 0.7);
-  const undrawn = [
-    ...new Map(expected.filter((one) => !isSample && !isDrawn(one)).map((one) => [one.send, one])).values(),
-  ];
+  const undrawn = [...new Map(expected.filter((one) => !isDrawn(one)).map((one) => [one.send, one])).values()];
   // Phases have no link for a process without a lane, and no place for a message without a band. They say so.
   const note =
     input.content.scene.phases && picture.ground.find(({ text }) => text?.startsWith('not drawn, but'))?.text;
@@ -68,22 +71,17 @@ function defectsOf(picture) {
 }
 
 describe('the figure of an edited run', () => {
-  let checked = 0;
-
   it.for(cases)('$id $number draws or counts all that travels', ({ id, figure, number }, { skip }) => {
     const run = clickedRun(id, number);
     const draw = pageDrawer(run, number % 2 ? SIZES.phone : SIZES.laptop, figure);
     const pictures = instantsOf(run, picker(SEED, `travelling ${id} ${number}`)).map((at) => draw(at));
     // A chart draws quantities, and only the messages that its protocol chooses.
     if (pictures[0].timeAxes) skip();
-    checked += pictures.flatMap(({ input }) => travelling(input)).length;
     const defects = pictures.flatMap((one) =>
       defectsOf(one).map((defect) => `${one.input.world.at / 1000} ms: ${defect}`),
     );
     expect(defects, printText(run.scenario, run.protocol)).toEqual([]);
   });
-
-  it.skipIf(process.env.LIGHTCONE_ONLY)('has had messages to check', () => {
-    expect(checked).toBeGreaterThan(cases.length);
-  });
 });
+
+checked.atLeast({ messages: cases.length });

@@ -2,12 +2,14 @@
 import { expect, it } from 'vitest';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { moments } from '../../src/story/moments/moments.ts';
+import { counter } from '../support/counter.ts';
 import { runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
 
+const checked = counter();
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 it.each(protocols)('a client of $id first asks the server that its request names', (protocol) => {
@@ -26,6 +28,7 @@ it.each(protocols)('a client of $id first asks the server that its request names
     const viaOf = (id: number) => trace.asked(trace.subject(id)).via;
     const chosen = trace.calls().filter((id) => trace.kind(id) === 'invoke' && viaOf(id));
     expect(chosen.length, scenario.title).toBeGreaterThan(0);
+    checked.add('requests', chosen.length);
     for (const id of chosen) {
       const send = trace.next('send', id);
       expect(trace.lanes[trace.to(send)], scenario.title).toBe(viaOf(id));
@@ -47,7 +50,7 @@ break wall-clock-stamps
 @500ms C1 write x=b via=S2
 @900ms C1 read x`);
   expect(run.trace.operations.at(-1).result).toBe('a');
-  expect(moments(run).map(({ text }) => text)).toContain('C1 sends the request “x=b” to S2.');
+  expect(moments(run).map(({ said }) => said.data)).toContainEqual(['C1', '“x=b”', expect.stringMatching(/^S2\b/)]);
 });
 
 it('a Raft client goes on to other servers if the chosen one is down', () => {
@@ -69,3 +72,5 @@ it.each([
       .join(),
   ).toContain(words);
 });
+
+checked.atLeast({ requests: 200 });

@@ -5,9 +5,23 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';
-import { momentTimes, SIZES, sceneOf, throughWalls } from '../support/scenes.ts';
+import { momentTimes, SIZES, sceneOf, stoppedByWalls } from '../support/scenes.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+const MAX_PARTITIONS = 20;
+
+function anySides(lanes, pick) {
+  const first = pick(lanes);
+  const second = pick(lanes.filter((id) => id !== first));
+  const sides = [[first], [second], []];
+  for (const id of lanes) if (id !== first && id !== second) sides[pick([0, 0, 1, 1, 2])].push(id);
+  return sides;
+}
+
+function neighbouringSides(lanes, pick) {
+  const border = pick([...lanes.keys()].slice(1));
+  return [lanes.slice(0, border), lanes.slice(border), []];
+}
 
 it.each([
   ['crowd', 'raft/start-up', 'scene'],
@@ -21,12 +35,11 @@ it.each([
 ])('no lost message goes through a wall of the form “%s”', (form, path, figure) => {
   const whole = galleryRun(path);
   const pick = picker(SEED, form);
-  for (let count = 0; count < runCount(2); count += 1) {
+  let stoppedInAll = 0;
+  // A random partition may stop nothing, or have no wall, if its sides alternate around a ring.
+  for (let count = 0; count < runCount(2) || (stoppedInAll === 0 && count < MAX_PARTITIONS); count += 1) {
     const { lanes } = whole.trace;
-    const first = pick(lanes);
-    const second = pick(lanes.filter((id) => id !== first));
-    const sides = [[first], [second], []];
-    for (const id of lanes) if (id !== first && id !== second) sides[pick([0, 0, 1, 1, 2])].push(id);
+    const sides = (count < runCount(2) ? anySides : neighbouringSides)(lanes, pick);
     const start = pick(momentTimes(whole).slice(0, 3));
     // Every other time, those who are left out are a third side.
     const third = count % 2 === 1 && sides[2].length > 0 ? `/${sides[2]}` : '';
@@ -38,9 +51,12 @@ it.each([
       .filter((at) => at >= start)
       .flatMap((at) => [at, Math.min(at + 1000, run.reached)])
       .map(inputAt);
+    const stopped = inputs.flatMap((input) => stoppedByWalls(drawer(size)(input), input));
     expect(
-      inputs.flatMap((input) => throughWalls(drawer(size)(input), input)),
+      stopped.filter(({ isThrough }) => isThrough),
       line,
     ).toEqual([]);
+    stoppedInAll += stopped.length;
   }
+  expect(stoppedInAll, 'messages that are drawn up to a wall').toBeGreaterThan(0);
 });

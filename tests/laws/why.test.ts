@@ -6,17 +6,20 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { ownReason, whyOf } from '../../src/story/why/why.ts';
 import { lastClick } from '../support/clicked-runs.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { CHECKS, checksOf } from './why-checks.ts';
+
+const checked = counter();
 
 const EXAMPLES = readFileSync(new URL('why-examples.txt', import.meta.url), 'utf8')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'));
 
 /** The row of the protocol's table that holds for the run's last fault, and what the reasons for that fault assert. */
-function checked(run: Simulation, before: Simulation) {
+function judged(run: Simulation, before: Simulation) {
   const { faults } = run.scenario;
   const index = faults.length - 1;
   const reasons = [true, false].flatMap((isTolerated) => whyOf(run, before, [index], isTolerated) ?? []);
@@ -31,13 +34,13 @@ function checked(run: Simulation, before: Simulation) {
   return { row: run.protocol.tolerance?.reasons?.[ownReason(run, index)?.row ?? -1], asserted };
 }
 
-const examples = new Map<string, ReturnType<typeof checked>>();
+const examples = new Map<string, ReturnType<typeof judged>>();
 
-function example(line: string): ReturnType<typeof checked> {
+function example(line: string): ReturnType<typeof judged> {
   const [start, fault] = line.split(' + ');
   const before = /^[\w-]+\//.test(start) ? galleryRun(start) : runText(start.replaceAll('; ', '\n'));
   const known =
-    examples.get(line) ?? checked(runText(`${printText(before.scenario, before.protocol)}\n${fault}`), before);
+    examples.get(line) ?? judged(runText(`${printText(before.scenario, before.protocol)}\n${fault}`), before);
   examples.set(line, known);
   return known;
 }
@@ -70,6 +73,8 @@ it('explains a drift under logical clocks by the timers that it slows', () => {
 it.each(protocols)('gives true reasons for random clicks on $id', ({ id, tolerance }) => {
   for (let number = 0; number < sampled(casesPerProtocol(tolerance ? 6 : 2)); number += 1) {
     const { run, before } = lastClick(id, number);
-    checked(run, before);
+    checked.add('assertions about clicks', judged(run, before).asserted.length);
   }
 });
+
+checked.atLeast({ 'assertions about clicks': 4 });

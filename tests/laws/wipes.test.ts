@@ -4,9 +4,12 @@ import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts'
 import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { moments } from '../../src/story/moments/moments.ts';
+import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { IS_SAMPLE } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
+const checked = counter();
 const NONSENSE = /undefined|NaN|<\/|\[object/;
 /** Of a crowd, only the last processes are wiped one by one. */
 const MAX_SINGLY = 8;
@@ -23,7 +26,9 @@ it.each(protocols)('$id runs on after a wipe', (protocol) => {
       wiped: [base.scenario.processes[index % base.scenario.processes.length]],
     })),
   ];
-  for (const [index, { base, wiped }] of cases.entries()) {
+  // Of each pair of cases, the second has a crash too.
+  const sample = [...cases.entries()].filter(([index]) => !IS_SAMPLE || index % 4 < 2);
+  for (const [index, { base, wiped }] of sample) {
     const { scenario, trace } = base;
     if (scenario.model.process === 'crash-stop') continue;
     const at = trace.at(trace.length >> 1) + 1;
@@ -35,6 +40,7 @@ it.each(protocols)('$id runs on after a wipe', (protocol) => {
     const name = `${scenario.title}: ${JSON.stringify(added)}`;
     expect(run.status, name).toBe('finished');
     for (const moment of moments(run, run.reached).filter((one) => one.at >= at)) {
+      checked.add('moments');
       const world = passingWorld(run, moment.at);
       const scenes = figureTitles(protocol).flatMap(({ id }) =>
         isScene(protocol, id) ? [contentOf(run, world, id).scene] : [],
@@ -44,3 +50,5 @@ it.each(protocols)('$id runs on after a wipe', (protocol) => {
     }
   }
 });
+
+checked.atLeast({ moments: 200 });

@@ -5,11 +5,14 @@ import { PersistentVector } from '../../src/core/base/persistent-vector.ts';
 import type { EventId } from '../../src/core/model/trace/trace-event.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../src/core/sim/world.ts';
+import { counter } from '../support/counter.ts';
 import { expectSame } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 import { whole } from './run.ts';
+
+const checked = counter();
 
 /** What can be told of a process and of messages from the events up to a moment alone. */
 interface Account {
@@ -116,6 +119,7 @@ describe.each(protocols)('the world of $id at a moment', (protocol) => {
       fc.property(scenarios, fc.integer({ min: 1, max: 200 }), (scenario, work) => {
         const young = advance(begin(scenario, protocol), scenario.duration, work);
         if (young.reached < 0 || young.status !== 'running') return;
+        checked.add('growing runs');
         const seen = worldAt(young, young.reached);
         const later = advance(young, scenario.duration, work);
         expect(textOf(seen)).toBe(textOf(worldAt(later, young.reached)));
@@ -139,6 +143,7 @@ describe.each(protocols)('the world of $id at a moment', (protocol) => {
         for (const { message, copy, loss, arrivesAt } of worldAt(simulation, Math.floor(part * scenario.duration))
           .flights) {
           const promised = loss === undefined ? `receive ${arrivesAt}` : `lost ${loss.endsAt}`;
+          checked.add('flights');
           const end = ends.get(`${message}#${copy}`);
           expectSame(end, (loss?.endsAt ?? arrivesAt) <= scenario.duration ? promised : undefined);
         }
@@ -147,3 +152,5 @@ describe.each(protocols)('the world of $id at a moment', (protocol) => {
     );
   });
 });
+
+checked.atLeast({ 'growing runs': 10, flights: 100 });

@@ -112,10 +112,14 @@ export function defectsAlone(simulation: Simulation, at: number, figure?: string
 }
 
 /** The messages that a partition stops, now or soon, and whose drawn line goes on behind a wall. */
-export function throughWalls(
-  { ground, links, focus, flights }: Picture,
-  { run, world }: SceneInput,
-): readonly string[] {
+export function throughWalls(picture: Picture, input: SceneInput): readonly string[] {
+  return stoppedByWalls(picture, input).flatMap(({ address, isThrough }) =>
+    isThrough ? `${address} goes through a wall` : [],
+  );
+}
+
+/** The drawn messages that a partition stops, if the picture has a wall. */
+export function stoppedByWalls({ ground, links, focus, flights }: Picture, { run, world }: SceneInput) {
   const { scenario } = run;
   const walls = [...ground, ...links.flatMap(({ shapes }) => shapes)].flatMap((one) => {
     if (one.kind !== 'path' || one.stroke !== 'fault') return [];
@@ -135,12 +139,12 @@ export function throughWalls(
     ...flights.map(({ message, track }) => ({ message, lines: [track.points] })),
   ]
     .filter(({ message }) => message && isStopped(message))
-    .filter(({ lines }) =>
-      lines
+    .map(({ message, lines }) => ({
+      address: message?.address,
+      isThrough: lines
         .map(trackThrough)
         .some((track) => walls.some((wall) => linesCross(upTo(track, 1 - 2 / track.length), wall))),
-    )
-    .map(({ message }) => `${message?.address} goes through a wall`);
+    }));
 }
 
 function unlabelledSpans({ cards, labels }: Picture): readonly string[] {

@@ -16,6 +16,7 @@ import { figureTitles, isScene } from '../../../src/story/figure-titles.ts';
 import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
 import { originOf } from '../../../src/story/origin.ts';
 import { clickedRun } from '../../support/clicked-runs.ts';
+import { counter } from '../../support/counter.ts';
 import { editedPictureDefects } from '../../support/edited-picture.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { pageDrawer } from '../../support/page-scene.ts';
@@ -72,6 +73,7 @@ export function describeScenes(share: number): void {
 function describeEditedPictures(tested: typeof protocols): void {
   const cases = tested.flatMap(({ id }) => range(sampled(casesPerProtocol(4))).map((number) => ({ id, number })));
 
+  const checked = counter();
   describe.skipIf(cases.length === 0)('after an edit, on the page', () => {
     it.for(cases)('$id $number shows what its sentences say', ({ id, number }, { skip }) => {
       const run = clickedRun(id, number);
@@ -86,7 +88,9 @@ function describeEditedPictures(tested: typeof protocols): void {
           ),
         );
       });
+      checked.add('edited runs');
       expect(defects, printText(run.scenario, run.protocol)).toEqual([]);
     });
   });
+  checked.atLeast({ 'edited runs': cases.length / 4 });
 }

@@ -61,7 +61,7 @@ it('leaves the time behind earlier operations out of a wait', () => {
   const run = runText('chain duration=2s\nnetwork delay=10ms\n@500ms..600ms every=10ms C1 write x');
   const longest = Math.max(...run.trace.operations.map((one) => one.return - one.invoke));
   expect(longestWait(operationJobs(run))).toBe(longest);
-  expect(outcomeOf(run).text).toContain(`The slowest took ${longest / 1000} ms.`);
+  expect(outcomeOf(run).said.data).toContainEqual(expect.stringMatching(`^${longest / 1000}\\sms`));
   expect(longestSinceDue(operationJobs(run))).toBeGreaterThan(2 * longest);
 });
 
