@@ -1,4 +1,4 @@
-/** Edits in a presentation and things to try go to a copy of the run, so what was prepared keeps its record. */
+/** Tries, and edits during a presentation, go to a copy of the run, so that the saved original is not overwritten. */
 import { copyOf } from '#strings/notices.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { MAX_TITLE_LENGTH } from '../core/scenario/limits.ts';
@@ -11,7 +11,10 @@ import { type Lineage, newLineage, rootOf } from './lineage.ts';
 export interface CopyState {
   readonly lineage: Lineage;
   readonly isPresenting: boolean;
-  /** The copy that takes the next such edit too. Any other edit, or a new title, may be preparation, so it ends that. */
+  /**
+   * The copy that further tries and presentation edits go to. Any other edit or a new title clears it, because the user
+   * may then be preparing the run and want to keep it.
+   */
   readonly openCopy: Lineage | undefined;
 }
 
@@ -20,7 +23,10 @@ interface Run {
   readonly protocol: ProtocolDefinition;
 }
 
-/** The lineage that takes the edit from `before` to `after`, and the scenario under the title that it has there. */
+/**
+ * Decides whether an edit goes to the current lineage or to a copy. Returns that lineage and `after`, which a new copy
+ * may give a new title.
+ */
 export function placeEdit(
   state: CopyState,
   before: Run,
@@ -38,13 +44,13 @@ export function placeEdit(
   return { lineage: copy, openCopy: copy, scenario };
 }
 
-/** Pen strokes, notes and names stay with the run that they were made on. */
+/** Whether the edit changes the run itself. Pen strokes, notes and names do not, so they never cause a copy. */
 function changesRun(before: Scenario, after: Scenario): boolean {
   const unnamed = ({ names: _, origin: __, ...scenario }: Scenario) => ({ ...scenario, title: '' });
   return !isWrittenAlike(unnamed(before), unnamed(after));
 }
 
-/** undefined: the title stays. An edited gallery run already says where it came from. */
+/** The title for a new copy. undefined keeps the title, for a gallery run, which shows its origin once it is edited. */
 function titleOfCopy(run: Run, { copy }: Lineage): string | undefined {
   const { scenario, protocol } = run;
   if (scenario.title === copy?.title) return copy.title;

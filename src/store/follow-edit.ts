@@ -1,4 +1,4 @@
-/** What follows an edit: the run gets the time that the edit's consequences need. */
+/** Extends the run after an edit, so that the edit's consequences have time to happen. */
 
 import { isSame } from '../core/base/is-same.ts';
 import type { Pieces } from '../core/base/pieces.ts';
@@ -14,11 +14,11 @@ import { dueOf, isSameLine, isUnresolved, sourceOf } from '../core/sim/staging/w
 import { settledRun } from '../story/go-on.ts';
 import { isAction } from '../story/origin.ts';
 
-/** When the faults and requests that an edit has added or changed begin to act, and when they last do. */
+/** The first and the last time at which the faults and requests that an edit added or changed take effect. */
 export interface EditSpan {
   readonly at: TrueTime;
   readonly last: TrueTime;
-  /** It only draws events and messages. */
+  /** The edit adds no failure and no request, only prompts such as drawn events and messages. */
   readonly isDrawing: boolean;
 }
 
@@ -52,20 +52,21 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
 }
 
 /**
- * A finished run with the time that the edit from `before` needs. `isTask`: the run is set by a task, so it gets no more
- * work, and more time only for an edit at its very end.
+ * Extends a finished run as far as the edit from `before` needs. If `isTask`, the run belongs to a lesson's task: its
+ * workload is never extended, and its duration only for an edit at its very end.
  */
 export function* runAfterEdit(simulation: Simulation, before: Scenario, isTask = false): Pieces<Simulation> {
   const { scenario, reached, status } = simulation;
   const span = editSpan(before, simulation);
-  // An action that has added time to wait in may find its target so late that its fault outlasts the run.
+  // An action may have extended the run to wait for its target. If it finds the target late, its fault still ends after
+  // the run does.
   const outlasts = scenario.duration > before.duration && (span?.last ?? 0) > reached;
   if (status !== 'finished' || (scenario.duration !== before.duration && !outlasts)) return simulation;
   if (span === undefined && sameGlobalFields(before, scenario)) return simulation;
   const { at = 0, last = 0, isDrawing = false } = span ?? {};
   if (isTask && at < reached) return simulation;
-  // More work would overwrite the user's own request.
-  const withWork = !isTask && isSame(asWritten(before).workload, asWritten(scenario).workload);
-  // A sheet must not change its scale while somebody draws on it.
-  return yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, withWork, sourceOf(before).duration);
+  // Do not extend the workload if the edit changed it, because that would overwrite the user's request.
+  const extendsWorkload = !isTask && isSame(asWritten(before).workload, asWritten(scenario).workload);
+  // Do not extend the run for a drawing inside it, because the diagram would change its scale while the user draws.
+  return yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, extendsWorkload, sourceOf(before).duration);
 }

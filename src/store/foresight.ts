@@ -1,4 +1,4 @@
-/** What an edit would do, before it is made. Each tried run gets the time that the page would give it. */
+/** Previews the result of an edit before it is made. Each trial run is extended as it would be after the real edit. */
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import type { Fault, Scenario } from '../core/model/scenario.ts';
@@ -17,21 +17,21 @@ import { runAfterEdit } from './follow-edit.ts';
 import { setOption } from './option-edits.ts';
 
 export interface Moves {
-  /** Of the fault that is dragged. */
+  /** The index of the dragged fault. */
   readonly index: number;
   readonly places: readonly (Place & { readonly fault: Fault })[];
 }
 
 export interface Settings extends Pick<OptionDefinition, 'id' | 'fallback'> {
-  /** Each begins at its value. */
+  /** The values to try. The `from` of each place is the option's value. */
   readonly places: readonly Place[];
 }
 
 type Report = (partial: readonly Sample[]) => void;
 
-/** Budgets are in events. A track gets little, because on two cores its runs slow the drag down. */
-const TRACK = { budget: 150_000, maxSamples: 30 };
-const SLIDER = { budget: 400_000 };
+/** Budgets count events. The fault track's is small, because on two cores its trial runs slow down the drag. */
+const TRACK_LIMITS = { budget: 150_000, maxSamples: 30 };
+const SLIDER_LIMITS = { budget: 400_000 };
 
 /** The effect of a fault at each place to which it can be dragged. */
 export function tryMoves(run: Simulation, { index, places }: Moves, report?: Report): Pieces<readonly Sample[]> {
@@ -46,12 +46,12 @@ export function tryMoves(run: Simulation, { index, places }: Moves, report?: Rep
     tryEdit(run, changeFault(index, fault), (moved) =>
       compare(moved, dueOf(moved.scenario.faults[index] ?? fault) ?? 0),
     );
-  return samplePlaces(places, tryMove, TRACK, report);
+  return samplePlaces(places, tryMove, TRACK_LIMITS, report);
 }
 
 /** How the run ends with each value of an option. */
 export function trySettings(run: Simulation, { id, fallback, places }: Settings): Pieces<readonly Sample[]> {
-  return samplePlaces(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), SLIDER);
+  return samplePlaces(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), SLIDER_LIMITS);
 }
 
 /** How the run would end if the drag ended at `scenario`; undefined: that costs too much. */
@@ -61,7 +61,7 @@ export function* outcomeAfter(
 ): Pieces<{ readonly brief: string; readonly result: Outcome['result'] } | undefined> {
   const edited = yield* editedRun(run, scenario);
   const outcome = edited && (yield* findOutcome(edited));
-  // Only the text, because a sentence loses its class on the way from a worker.
+  // Return a plain string, because a sentence object loses its class when it is posted from a worker.
   return outcome && { brief: String(outcome.brief), result: outcome.result };
 }
 

@@ -11,25 +11,25 @@ import { goesOn, isAtLimit, longerRun } from './live.ts';
 import type { SessionStore } from './session/session.ts';
 import { isUntouched, PIECE_MS } from './stepping.ts';
 
-/** It plays the way there. A second step meanwhile jumps. The playhead stays inside `span`. */
+/** Plays up to that event. If a step is already playing, it jumps instead. The playhead stays inside `span`. */
 export function* stepMessage(session: SessionStore, span?: TimeSpan): Pieces {
   const { goal, isStepping } = session.getState();
   session.pause(isStepping ? goal?.at : undefined);
   const start = session.getState();
   let run = start.simulation;
-  let event = nextFate(run, start.cursor);
+  let event = nextArrivalOrLoss(run, start.cursor);
   while (event === undefined && run.status === 'running') {
     const searched = Math.max(run.reached - 1, start.cursor);
     session.compute(Number.POSITIVE_INFINITY, PIECE_MS);
     yield;
     if (!isUntouched(session.getState(), start)) return;
     run = session.getState().simulation;
-    event = nextFate(run, searched);
+    event = nextArrivalOrLoss(run, searched);
   }
   if (event === undefined && span === undefined && goesOn(start) && !isAtLimit(run)) {
     run = yield* longerRun(run);
     if (!isUntouched(session.getState(), start)) return;
-    event = nextFate(run, start.cursor);
+    event = nextArrivalOrLoss(run, start.cursor);
     if (event !== undefined) session.takeLongerRun(run);
   }
   const at = event === undefined ? undefined : run.trace.at(event);
@@ -39,7 +39,7 @@ export function* stepMessage(session: SessionStore, span?: TimeSpan): Pieces {
 }
 
 /** The first arrival or loss after `after`. A message that has waited in a queue counts once it is taken. */
-function nextFate(run: Simulation, after: TrueTime): EventId | undefined {
+function nextArrivalOrLoss(run: Simulation, after: TrueTime): EventId | undefined {
   const { trace } = run;
   for (let id = trace.countAt(after); id < trace.length; id += 1) {
     const kind = trace.kind(id);

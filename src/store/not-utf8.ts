@@ -1,7 +1,9 @@
-/** Of the files that were dropped or chosen last, those that are not UTF-8. It outlasts the navigation that opens them. */
+/**
+ * Records which of the files last dropped or chosen are not valid UTF-8. It survives the navigation that opens them.
+ */
 import { createStore } from 'zustand/vanilla';
 
-/** By file name: the first such line, from 1. */
+/** Maps a file name to the number of its first invalid line, counted from 1. */
 export const notUtf8 = createStore<ReadonlyMap<string, number>>(() => new Map());
 
 export function noteNotUtf8(name: string, line: number): void {

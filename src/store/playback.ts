@@ -16,19 +16,21 @@ import { isCatchingUp, isStopped, type SessionNow, shownRun } from './session/st
 import { isFarAhead, tellSession, wantedOf } from './telling.ts';
 import { firstEventAt, isAfterMoments, rateOf, readingMs } from './tempo.ts';
 
-/** A store as playback sees it. The page calls `move` in each frame, and `compute` in the scheduler's slices. */
+/** The interface that playback drives. The page calls `move` in each frame, and `compute` in the scheduler's slices. */
 export interface Player {
   readonly subscribe: (listener: () => void) => () => void;
   readonly isPlaying: () => boolean;
   readonly move: (elapsedMs: number) => void;
   readonly needsComputing: () => boolean;
-  /** Whether nobody waits for what is left to compute. */
+  /** Whether the remaining computation can be postponed, because nothing on the page needs it yet. */
   readonly canWait?: () => boolean;
   /** Computes for about `ms` real milliseconds. */
   readonly compute: (ms: number) => void;
 }
 
-/** Playing waits this long for the moments of a run, so as not to pass the first ones. Real ms. */
+/**
+ * How long playback waits for the run's moments to be computed, so that it does not skip the first ones, in real ms.
+ */
 const WAIT_FOR_MOMENTS = { atRest: 3000, underWay: 600 } as const;
 
 export function sessionPlayer(session: SessionStore): Player {
@@ -45,10 +47,11 @@ export function sessionPlayer(session: SessionStore): Player {
     isPlaying: () => session.getState().playing,
     move: (elapsedMs) => {
       const state = session.getState();
-      const wait = waitOf(state);
+      const wait = waitMsOf(state);
       waitedMs = wait === 0 ? 0 : waitedMs + elapsedMs;
       const isWaiting = waitedMs < wait;
-      // Until the first event, timers run down and nothing can be missed.
+      // While waiting for the moments, the playhead may move up to the first event, since only timers run down until
+      // then.
       if (isWaiting && (currentChapter(state) !== undefined || !isBeforeFirstEvent(state))) return;
       move(session, elapsedMs, isWaiting ? firstEventAt(shownRun(state)) - 1 : Number.POSITIVE_INFINITY);
       holdSentence(elapsedMs);
@@ -86,11 +89,11 @@ function needsRoom(state: SessionNow): boolean {
   return state.lastEdit?.needsRoom === true && !state.isDragging && !isRunning(state);
 }
 
-/** Makes the finished run longer if the last edit needs that, within the same step of Undo. It stops at the next edit. */
+/** Extends the finished run if the last edit needs more time, without adding an undo step. Another edit cancels it. */
 export function* makeRoom(session: SessionStore): Pieces {
   const { lastEdit, hasTask, asks } = session.getState();
   const run = plannedRun(session.getState());
-  // A question is about the run as it stands.
+  // Do not extend a run that a lesson's question is about.
   if (lastEdit === undefined || asks !== undefined) return session.takeRoom(run);
   const making = runAfterEdit(run, lastEdit.before, hasTask);
   const isWanted = (now: SessionNow) =>
@@ -117,20 +120,20 @@ function* addTime(session: SessionStore): Pieces {
   if (state.simulation === simulation && needsMoreTime(state)) session.takeLongerRun(longer);
 }
 
-/** During a drag only the view is computed, because the next move discards the rest. */
+/** During a drag only the visible part of the run is computed, because the next move discards the rest. */
 function computeUntil(state: SessionNow): TrueTime {
   const { simulation, draft } = state;
   if (draft !== undefined) return dragHorizon({ ...state, simulation: draft });
   return isStopped(state) ? simulation.reached : Number.POSITIVE_INFINITY;
 }
 
-/** How long playing stays where it is, real ms. */
-function waitOf(state: SessionNow): number {
+/** How long playback should wait at the current time, in real ms. */
+function waitMsOf(state: SessionNow): number {
   if (!state.follows || state.isStepping) return 0;
   const chapter = currentChapter(state);
   if (chapter === undefined)
     return WAIT_FOR_MOMENTS[state.isResting || isBeforeFirstEvent(state) ? 'atRest' : 'underWay'];
-  // The opening sentence is read on the way to the next moment.
+  // Do not wait at time 0: the opening sentence can be read while the run plays to the next moment.
   if (!state.isResting || state.cursor === 0) return 0;
   return readingMs(chapter.moments.find(({ at }) => at === state.cursor)?.text ?? '', state.speed);
 }
@@ -151,8 +154,8 @@ function move(session: SessionStore, elapsedMs: number, notBeyond: TrueTime): vo
 }
 
 /**
- * After a run's last moment, playing rests no more. Each sentence then stays until it is read, and later ones are
- * skipped. The returned function is called in each frame, with the real ms since the last one.
+ * After the run's last moment, playback no longer waits. Instead, each sentence is held long enough to be read, and
+ * sentences that come up meanwhile are skipped. Call the returned function in each frame with the elapsed real ms.
  */
 function sentenceHolder(session: SessionStore): (elapsedMs: number) => void {
   let heldMs = 0;
@@ -160,10 +163,10 @@ function sentenceHolder(session: SessionStore): (elapsedMs: number) => void {
     const state = session.getState();
     const { cursor, heldSentence: held, speed } = state;
     heldMs += elapsedMs;
-    const isFree = isAfterMoments(state) && !state.isResting;
-    if (isFree && held !== undefined && heldMs < readingMs(held.text, speed)) return;
+    const isPlayingPastMoments = isAfterMoments(state) && !state.isResting;
+    if (isPlayingPastMoments && held !== undefined && heldMs < readingMs(held.text, speed)) return;
     const last = currentChapter(state)?.moments.findLast(({ at }) => at <= cursor);
-    const news = isFree ? atOnce(newsAt(shownRun(state), cursor, last)) : undefined;
+    const news = isPlayingPastMoments ? atOnce(newsAt(shownRun(state), cursor, last)) : undefined;
     if (news?.at === held?.at) return;
     heldMs = 0;
     session.takeTold({ heldSentence: news });

@@ -9,7 +9,10 @@ import { noteNotUtf8 } from './not-utf8.ts';
 /** A worker gets the page's `noteNotUtf8` through Comlink, which makes it asynchronous. */
 export type NoteNotUtf8 = (name: string, line: number) => void | Promise<void>;
 
-/** A failure is a message that names the file. The caller checks the size first, or asks for only the first `count` bytes. */
+/**
+ * Reads a file as text. An error message names the file. The caller must either check the size first, or pass `count`
+ * to read only that many bytes.
+ */
 export async function readFile(
   file: File,
   count?: number,

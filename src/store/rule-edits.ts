@@ -6,8 +6,8 @@ import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Edit } from './edits.ts';
 
 /**
- * `text` is valid. Unless it is for one process, it takes the place of a flaw that changes the same rule, whose other
- * changes stay as lines.
+ * Sets a rule's expression to `text`, which must be valid. A change for all processes removes any flaw that changes the
+ * same rule. That flaw's changes to other rules are kept as rule lines.
  */
 export function setRule(protocol: ProtocolDefinition, id: string, text: string, process?: ProcessId): Edit {
   return (scenario) => {

@@ -1,4 +1,7 @@
-/** The history that the page shows: the facts at once, and the narrator's news as far as they are told. */
+/**
+ * The history that the page shows. Rows that come straight from the run appear at once. Rows from the narrator appear
+ * as they are computed.
+ */
 
 import { memoize } from '../core/base/memoize.ts';
 import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
@@ -11,7 +14,7 @@ import type { ToldHistory } from './told.ts';
 
 export interface ShownHistory {
   readonly rows: readonly ShownRow[];
-  /** The rows before this time have not been asked for. */
+  /** The rows before this time are shown only when the user asks for them. */
   readonly from: TrueTime;
 }
 
@@ -24,19 +27,19 @@ export function shownHistory(
   const from = firstToldTime(told, at) ?? spanAt(run, at).from;
   const rows = rowsOf(run, told).filter((row) => row.at >= from);
   const shown = historyUpTo(rows, Math.min(at, Math.max(run.reached, 0)), process);
-  // The outcome's sentence is about no row.
+  // The outcome's sentence does not belong to any row, so no row is highlighted then.
   const isOutcome =
     at > 0 && told?.parts.some(({ moments }) => moments.some((one) => one.at === at && one.event === undefined));
   return { rows: isOutcome ? shown.map((row) => ({ ...row, isCurrent: false })) : shown, from };
 }
 
-/** The start of the parts that lead up to `at` without a gap. */
+/** The start of the consecutive computed parts of the history that lead up to `at`. */
 export function firstToldTime(told: ToldHistory | undefined, at: TrueTime): TrueTime | undefined {
   const begun = told?.parts.filter(({ from }) => from <= at) ?? [];
   return begun.findLast(({ from }, index) => begun[index - 1]?.to !== from - 1)?.from;
 }
 
-/** After an edit, the moments before it stay, because they are chosen from the past alone. */
+/** Moments before an edit stay valid, because the choice of a moment depends only on the events before it. */
 const rowsOf = memoize(
   (run: Simulation, told: ToldHistory | undefined) => {
     const isCurrent = told === undefined || isSameScenario(told.scenario, run.scenario);

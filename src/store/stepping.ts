@@ -19,7 +19,7 @@ const lastStepOf = memoize((_: SessionStore): { to?: TrueTime } => ({}));
 export const PIECE_MS = 4;
 
 interface StepOptions {
-  /** A step forward plays what lies between. A second step meanwhile jumps. */
+  /** A step forward plays up to its target instead of jumping. A second step during that playback jumps. */
   readonly plays?: boolean;
   /** The playhead stays inside it. */
   readonly span?: TimeSpan | undefined;
@@ -30,8 +30,8 @@ interface StepOptions {
  * from there. Any other seek or edit cancels it.
  */
 export function* stepMoment(session: SessionStore, direction: 1 | -1, options: StepOptions = {}): Pieces {
-  const { goal, isStepping: isHurried } = session.getState();
-  session.pause(isHurried ? goal?.at : undefined);
+  const { goal, isStepping: wasStepping } = session.getState();
+  session.pause(wasStepping ? goal?.at : undefined);
   const start = session.getState();
   const { cursor, simulation } = start;
   const at = yield* adjacentTime(session, start, direction);
@@ -40,7 +40,7 @@ export function* stepMoment(session: SessionStore, direction: 1 | -1, options: S
     const { from, to } = options.span ?? { from: 0, to: simulation.scenario.duration };
     const steppedTo = Math.min(Math.max(at, from), to, endOf(now.simulation));
     lastStepOf(session).to = steppedTo;
-    if (options.plays && !isHurried && steppedTo > cursor + 1) session.step({ at: steppedTo });
+    if (options.plays && !wasStepping && steppedTo > cursor + 1) session.step({ at: steppedTo });
     else session.seek(steppedTo);
   } else if (
     isSameScenario(now.simulation.scenario, simulation.scenario) &&
@@ -69,7 +69,7 @@ export function* seekKeyMoment(session: SessionStore, shows?: Micros, keyAt?: Tr
   return moment.at;
 }
 
-/** The same for a moment of the first chapter, counted from 1. False: there are fewer, and it went to the last. */
+/** Goes to a moment of the first chapter, counted from 1. If there are fewer, it goes to the last and returns false. */
 export function* seekMoment(session: SessionStore, number: number, shows?: Micros): Pieces<boolean> {
   session.stop();
   const start = session.getState();

@@ -1,4 +1,7 @@
-/** Keeps the session's run told: asks `tellRun` for what is missing, and puts each part into the session. */
+/**
+ * Keeps the run's narration (moments, outcome, and the answer to the last edit) up to date. It asks `tellRun` for the
+ * missing parts, and stores each in the session.
+ */
 
 import { memoize } from '../core/base/memoize.ts';
 import type { Pieces } from '../core/base/pieces.ts';
@@ -18,12 +21,15 @@ import { type Session, type SessionNow, shownRun } from './session/state.ts';
 import type { Told } from './told.ts';
 import type { UndoEntry } from './undo.ts';
 
-/** Nothing, if the session has told another run. */
+/** The narration of `run`. undefined if the stored narration belongs to another run. */
 export function toldOf(state: Session, run: Simulation): Told | undefined {
   return state.told?.run === plannedRun(state, run) ? state.told : undefined;
 }
 
-/** undefined: the session has all that can be told so far. During a drag, only an outcome at the playhead is wanted. */
+/**
+ * The parts of the narration to compute next; undefined: none for now. During a drag, only the outcome is computed, and
+ * only if the playhead is at the end.
+ */
 export function wantedOf(state: SessionNow): Wanted | undefined {
   const run = plannedRun(state, state.draft);
   const cursor = Math.min(state.cursor, run.scenario.duration);
@@ -33,36 +39,36 @@ export function wantedOf(state: SessionNow): Wanted | undefined {
   const outcome = hasEnded && told?.outcome === undefined && !isFarAhead(state);
   if (state.isDragging) return outcome && isAtEnd(run, cursor) ? { outcome } : undefined;
   const lacksChapter = currentChapter(state) === undefined && isChapterComplete(run, cursor);
-  // The moments at the playhead do not wait for the outcome of a later chapter.
+  // If the run continues past the playhead's chapter, compute that chapter's moments first, without the outcome.
   if (lacksChapter && spanAt(run, cursor).to < run.reached) return { chapterAt: cursor };
   const lacksAnswer = hasEnded && !state.isResultHidden && answerIn(state, run) === undefined;
   const answer = lacksAnswer ? answerWanted(state) : undefined;
-  // The user waits for the answer to a changed experiment.
+  // The answer to an edit comes before the moments, because the user is waiting for it.
   if (answer !== undefined) return { outcome, answer };
   return outcome || lacksChapter ? { outcome, chapterAt: lacksChapter ? cursor : undefined } : undefined;
 }
 
-/** Whether the run plays, is computed more than a chapter ahead, and no edit waits for its end. */
+/** Whether the run is playing and is computed more than a chapter ahead, and no edit needs an answer. */
 export function isFarAhead(state: SessionNow): boolean {
   const { trace } = plannedRun(state);
   const isAhead = state.playing && trace.length - trace.countAt(state.cursor) > CHAPTER_EVENTS;
   return isAhead && !state.isDragging && answerWanted(state) === undefined;
 }
 
-/** The answer to the last edit, if it is told. */
+/** The answer to the last edit, if it has been computed. */
 export function answerIn(state: Session, run: Simulation): Answer | undefined {
   const told = toldOf(state, run);
   const wanted = answerWanted(state);
   return wanted && told?.before === wanted.before ? told?.answer : undefined;
 }
 
-/** It stops at an edit. */
+/** Computes the `wanted` parts of the narration and stores them in the session. An edit cancels it. */
 export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
   const run = plannedRun(session.getState(), session.getState().draft);
   const { scenario, reached } = run;
   const telling = tellRun(run, wanted, ({ outcome, chapter, answer }) => {
     const state = session.getState();
-    // Each part costs a render, so an outcome that is not at the playhead comes with the next part.
+    // Each update costs a render, so unless the playhead is at the end, store the outcome together with the next part.
     const hasNext = wanted.chapterAt !== undefined || wanted.answer !== undefined;
     if (hasNext && !chapter && !answer && !isAtEnd(run, state.cursor)) return;
     const told = {
@@ -81,10 +87,13 @@ export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
   }
 }
 
-/** Each frame asks for it. */
-const lastEdit = memoize(lastEditOf, ({ past, lineage }, run) => [run.scenario, past, lineage]);
+/** Memoized, because it is called in every frame. */
+const cachedLastEdit = memoize(lastEditOf, ({ past, lineage }, run) => [run.scenario, past, lineage]);
 
-/** undefined: a link and a gallery run have no last edit, and a recording cannot be compared. */
+/**
+ * The scenario before the last edit, to compare the run with. undefined for a link or a gallery run that has not been
+ * edited since it was opened, and for a recording.
+ */
 export function answerWanted(state: Session): Wanted['answer'] {
   const step = answeredStep(state);
   return step && { before: step.scenario };
@@ -92,18 +101,21 @@ export function answerWanted(state: Session): Wanted['answer'] {
 
 /** The step of Undo that last changed a fault, a setting or a request. Its label names the edit. */
 export function answeredStep(state: Session): UndoEntry | undefined {
-  return state.recording === undefined ? lastEdit(state, plannedRun(state)) : undefined;
+  return state.recording === undefined ? cachedLastEdit(state, plannedRun(state)) : undefined;
 }
 
 function lastEditOf(state: Session, run: Simulation): UndoEntry | undefined {
-  // A run that takes another's place, such as one that a search has found, is no edit of it.
+  // Replacing the run, for example with one that a search has found, does not count as an edit.
   const isEdit = ({ scenario, lineage, isReplaced }: UndoEntry) =>
     rootOf(lineage) === rootOf(state.lineage) && !isReplaced && isSameSystem(scenario, run.scenario);
   const last = state.past.findLast((one) => !isEdit(one) || isAnsweredEdit(run, one.scenario));
   return last && isEdit(last) ? last : undefined;
 }
 
-/** A changed rule is an edit, although it gives the run another protocol object. Other code or another goal is none. */
+/**
+ * Compares protocol ids, because changing a rule creates a new protocol object but is still an edit. Different code or
+ * a different goal counts as a different system.
+ */
 function isSameSystem(one: Scenario, other: Scenario): boolean {
   return one.protocol === other.protocol && one.code?.text === other.code?.text && one.goal === other.goal;
 }

@@ -8,13 +8,13 @@ import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Lineage } from './lineage.ts';
 import { type LiveState, plannedRun } from './live.ts';
 
-/** What a step of undo has done. Its label is only for the reader. */
+/** What kind of edit an undo step was. Code checks these fields; the label is only for display. */
 interface StepKind {
-  /** Another run has taken this one's place, so the step is no edit that could be answered. */
+  /** The step replaced the run instead of editing it, so no effect is computed for it. */
   readonly isReplaced?: boolean | undefined;
-  /** The index of the thing to try that the step has applied or taken back. */
+  /** The index of the try that the step applied or removed. */
   readonly tried?: number | undefined;
-  /** For a fault or a request that was pressed: the playhead before the press and after it, and whether it hid its result. */
+  /** For a fault or a request added by a press: the playhead before and after it, and whether the result was hidden. */
   readonly pressed?: { readonly before: TrueTime; readonly after: TrueTime; readonly hides: boolean } | undefined;
   /** It was made in a presentation. Only such steps can be undone there. */
   readonly isPresented?: boolean | undefined;
@@ -32,7 +32,7 @@ export interface UndoEntry extends StepKind {
   readonly simulation: Simulation | undefined;
   /** The edit that followed it, e.g. `drag pause S1`. */
   readonly label: string;
-  /** The playhead, if the run was played by hand there. It is the player's position, so undo restores it. */
+  /** The playhead's time, if it was inside a hold. It is the user's position in play by hand, so Undo restores it. */
   readonly heldAt?: TrueTime | undefined;
 }
 
@@ -68,7 +68,10 @@ interface UndoStacks {
   readonly future: readonly UndoEntry[];
 }
 
-/** The stacks and the lineage after `now` has followed the run in `before`. An equal run keeps the lineage. */
+/**
+ * The undo stacks and the lineage after an edit from `before` to `now`. If the scenario's text is unchanged, the
+ * lineage stays.
+ */
 export function afterEdit(
   before: BeforeEdit,
   now: Simulation,
@@ -93,10 +96,10 @@ interface BeforeEdit extends UndoStacks, OpenRun {
  * Evicts the runs furthest from the current one. Events that neighbours share count once. Returns `stacks` if nothing
  * is evicted.
  */
-export function withinMemory(now: Simulation, stacks: UndoStacks, most = MAX_KEPT_EVENTS): UndoStacks {
+export function withinMemory(now: Simulation, stacks: UndoStacks, maxEvents = MAX_KEPT_EVENTS): UndoStacks {
   const kept = { past: stacks.past.slice(-MAX_UNDO), future: stacks.future.slice(-MAX_UNDO) };
   const nearest = { past: now, future: now };
-  let left = most - now.trace.length;
+  let left = maxEvents - now.trace.length;
   let isWithin = kept.past.length === stacks.past.length && kept.future.length === stacks.future.length;
   for (let distance = 1; distance <= MAX_UNDO; distance += 1) {
     for (const side of ['past', 'future'] as const) {

@@ -1,4 +1,4 @@
-/** Says which other faults, requests and words an edit has changed. Later edits do not hide it. */
+/** Reports the side effects of an edit on other faults, requests and texts. Later edits do not hide the notice. */
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/changed-lines.ts';
@@ -17,7 +17,7 @@ const SHOWN_MS = 15_000;
 const MAX_SENTENCES = 3;
 
 interface Step {
-  /** Stands for its step of Undo. */
+  /** The scenario before the edit. It identifies the undo step. */
   readonly before: Scenario;
   readonly changes: readonly Change[];
 }
@@ -28,7 +28,7 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
   const [isRead, setRead] = useState(false);
   const isVeiled = useVeil() !== undefined;
   const changes = steps.toReversed().flatMap((step) => step.changes);
-  // While the future is hidden, a change is told once the playhead has reached it.
+  // While the future is hidden, a change is reported only once the playhead has reached it.
   const shownUntil = useWithPlayhead(({ cursor }) =>
     isVeiled ? Math.max(0, ...changes.map(({ knownAt }) => knownAt).filter((at) => at <= cursor)) : Infinity,
   );
@@ -74,7 +74,9 @@ export function ChangesNotice({ first, isAtTop }: { readonly first: Scenario; re
   );
 }
 
-/** The edits whose changes are shown, oldest first, and the function that drops those known by a time. */
+/**
+ * Returns the edits whose changes are shown, oldest first, and a function that drops the changes up to a given time.
+ */
 function useSteps(first: Scenario): readonly [readonly Step[], (until: TrueTime) => void] {
   const [steps, setSteps] = useState(() => stepsSince(first));
   const before = useSession(({ past }) => past.at(-1)?.scenario);
@@ -102,7 +104,7 @@ function useSteps(first: Scenario): readonly [readonly Step[], (until: TrueTime)
   return [steps, forget];
 }
 
-/** The edits that were followed by another one while this code was loading. */
+/** The edits that were made while this module was loading, except the latest, which the effect in `useSteps` adds. */
 function stepsSince(first: Scenario): readonly Step[] {
   const state = session.getState();
   const start = state.past.findIndex(({ scenario }) => scenario === first);

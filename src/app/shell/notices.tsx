@@ -25,9 +25,9 @@ export function Notices() {
   const broken = useFindings().verdicts.find(({ holds, type }) => holds === false && type === 'safety')?.claim;
   const dragging = useSession((state) => state.isDragging);
   const [first, setFirst] = useState<Scenario>();
-  // A page that opens with a history has no news.
+  // Load `ChangesNotice` only after a new edit, not for an undo history that the page opened with.
   useEffect(
-    () => session.subscribe((now, old) => isStep(now, old) && setFirst((known) => known ?? now.past.at(-1)?.scenario)),
+    () => session.subscribe((now, old) => isUndoStepChange(now, old) && setFirst((known) => known ?? now.past.at(-1)?.scenario)),
     [],
   );
   const [hidden, setHidden] = useState(notice);
@@ -35,7 +35,7 @@ export function Notices() {
   const isPresented = useOpen((state) => state.isPresenting);
   const isRecorded = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
   const isStory = useIsStory();
-  // These places have a button that undoes edits, and nothing may cover their picture.
+  // These modes have their own undo button, and a notice must not cover their picture.
   const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
   const shown =
     notice !== undefined && notice !== hidden && !notice.isSpokenOnly && !(isQuiet && notice.offers === 'undo');
@@ -69,6 +69,6 @@ function goToStart(): void {
   session.playFrom(0);
 }
 
-function isStep({ past, opening }: Session, old: Session): boolean {
+function isUndoStepChange({ past, opening }: Session, old: Session): boolean {
   return opening === old.opening && past.at(-1)?.scenario !== old.past.at(-1)?.scenario;
 }

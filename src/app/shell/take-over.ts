@@ -1,4 +1,4 @@
-/** The lab renders unseen behind a static page, and replaces it once it shows the same. */
+/** The lab first renders hidden behind a static page, and replaces that page once it shows the same content. */
 
 import { couldNotLoad } from '#strings/controls.ts';
 import { lightcone } from '#strings/shell.ts';
@@ -13,7 +13,7 @@ const ALERT = '[role="alert"]';
 const TOOLS = '[data-tool-bar]';
 const FADE_MS = 120;
 const GLIDE_MS = 200;
-/** A figure that is off by less does not glide, px. */
+/** If the static and the live figure are closer than this, the move between them is not animated, px. */
 const TOLERANCE = 3;
 
 export function takeOverStaticPage(root: HTMLElement): void {
@@ -29,7 +29,9 @@ export function takeOverStaticPage(root: HTMLElement): void {
   replaceWhenDrawn(page, root);
 }
 
-/** An early press does not wait for the figure's final places. */
+/**
+ * Replaces the static page once the figure is laid out, or as soon as it is drawn if the user has pressed something.
+ */
 function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
   const picture = page.querySelector('[data-first-picture]');
   const isFront = page.dataset.kind === 'front';
@@ -37,7 +39,7 @@ function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
     if (!page.isConnected) return observer.disconnect();
     const shown = root.querySelector(picture ? '[data-figure]' : 'main');
     const { kind } = currentPage();
-    // The lab may restore another page, or have to say why the front page's run is missing.
+    // Remove the static front page at once if the lab has opened another page, or has an error to show.
     if (isFront && root.querySelector('header') && (kind !== 'front' || root.querySelector(ALERT)))
       return page.remove();
     if (kind === 'broken' || (shown ?? root).querySelector(ALERT))
@@ -48,13 +50,13 @@ function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
     if (isBusy && presses.length === 0) return;
     observer.disconnect();
     keepReadingPosition(page, root);
-    // The static figure already has the places that the lab's processes are gliding to.
+    // Skip the lab's layout animations: the static figure already shows the processes at their final positions.
     for (const glide of shown.getAnimations({ subtree: true })) if (!(glide instanceof CSSAnimation)) glide.finish();
     const takesFocus = !isFront || page.contains(document.activeElement);
     page.inert = true;
     if (takesFocus) root.querySelector<HTMLElement>('main[tabindex], [data-heading]')?.focus({ preventScroll: true });
     fadeOut(page, picture, shown);
-    repeat(presses.map((pressed) => () => counterpartOf(pressed, page, root)));
+    replayPresses(presses.map((pressed) => () => counterpartOf(pressed, page, root)));
   };
   const observer = new MutationObserver(check);
   observer.observe(root, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
@@ -74,17 +76,17 @@ function counterpartOf(pressed: HTMLElement, page: HTMLElement, root: HTMLElemen
 }
 
 /** One press in each frame, because a press on a tool changes what the next one means. */
-function repeat([first, ...others]: readonly (() => Element | null | undefined)[]): void {
+function replayPresses([first, ...others]: readonly (() => Element | null | undefined)[]): void {
   first?.()?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-  if (others.length > 0) afterPaint(() => repeat(others));
+  if (others.length > 0) afterPaint(() => replayPresses(others));
 }
 
-/** Every figure has words. */
+/** Every figure contains text, so one without text has not been drawn yet. */
 function isDrawn(shown: Element): boolean {
   return (shown.querySelector('[data-main-stage], [data-testid="figure"]') ?? shown).textContent.trim() !== '';
 }
 
-/** In the manual, the first block in view stays in its place. */
+/** Copies the scroll position. In the manual, it is adjusted so that the first visible block does not move. */
 function keepReadingPosition(page: Element, root: Element): void {
   const [before, after] = [page, root].map((one) => one.querySelector('main'));
   if (!before?.scrollTop || !after) return;

@@ -1,4 +1,4 @@
-/** Where the playhead goes after an edit, if time is allowed to move. */
+/** Decides where the playhead goes after an edit, and whether the edit is played. */
 
 import { isSame } from '../../core/base/is-same.ts';
 import { holdAt } from '../../core/hand/play.ts';
@@ -17,9 +17,9 @@ export interface Edited {
   readonly cursor: TrueTime;
   /** For a press: the time at which it acts. */
   readonly actsAt: TrueTime | undefined;
-  /** A press whose result the user can guess. */
+  /** The edit is a press whose result may be hidden, so that the user can guess it. */
   readonly isActing: boolean;
-  /** The run is shown as it is written, and does not play. */
+  /** The run is shown exactly as written: it is not extended, and does not start playing. */
   readonly isExact: boolean;
 }
 
@@ -27,7 +27,10 @@ export function mayPlayUnasked({ allowsMotion, isStepwise }: SessionData): boole
   return allowsMotion && !isStepwise;
 }
 
-/** The time from which the edit is played. undefined: it shows without playing, or playing would give an answer away. */
+/**
+ * The time from which to play the edit. undefined: do not play, for example because the edit is visible without
+ * playing, or because playing would give away an answer.
+ */
 export function playsFrom(state: SessionData, { before, actsAt, isExact }: Edited): TrueTime | undefined {
   const { simulation: run, cursor, asks, isWriting } = state;
   if (isExact || !mayPlayUnasked(state) || asks !== undefined || isWriting || isWordedSheet(run.scenario))
@@ -44,12 +47,15 @@ export function waitsForTeacher({ isStepwise, asks, simulation, cursor }: Sessio
   return isStepwise && !isExact && asks === undefined && holdAt(simulation.scenario, cursor) === undefined;
 }
 
-/** A presentation goes back before an edit of the past is drawn, and never ahead. */
+/**
+ * Where the playhead goes after an edit in a presentation: back to the start of the edit if that is in the past, and
+ * never forward.
+ */
 export function beforeEdit(state: SessionData, { before, cursor }: Edited): TrueTime {
   return Math.min(cursor, startOfEdit(before, shownRun(state)));
 }
 
-/** Infinity: the playhead can stay. */
+/** The earliest time that the edit affects. Infinity: the playhead need not move. */
 function startOfEdit(before: Scenario, run: Simulation): TrueTime {
   const after = run.scenario;
   if (!isSame([before.processes, before.clients], [after.processes, after.clients])) return Infinity;

@@ -1,4 +1,4 @@
-/** The session's statechart. Its five regions run side by side, and each event makes one transition of them all. */
+/** The session's statechart. It has five parallel regions, and each event is one transition of the whole chart. */
 
 import { holdAt } from '../../core/hand/play.ts';
 import { change, chart, type On } from './events.ts';
@@ -18,7 +18,7 @@ const handRegion = chart.createStateConfig({
 });
 
 const hideFromHere = change(({ cursor }) => ({ hiding: { from: cursor } }));
-const hideWhatIsLeft = change(() => ({ hiding: { from: -1 } }));
+const hideFromStart = change(() => ({ hiding: { from: -1 } }));
 const hideUntilDecided = change<'hide'>(({ cursor }, { decidedAt }) => ({ hiding: { from: cursor, decidedAt } }));
 const notePress = change<'hideOpened'>((_, { saysSo }) => ({ wasOpenedWithPress: saysSo }));
 
@@ -31,7 +31,7 @@ const resultRegion = chart.createStateConfig({
       '.shown',
     ],
     returned: [
-      { guard: ({ context, event }) => event.isPress && mayHide(context), target: '.press', actions: hideWhatIsLeft },
+      { guard: ({ context, event }) => event.isPress && mayHide(context), target: '.press', actions: hideFromStart },
       '.shown',
     ],
     hide: [
@@ -42,7 +42,7 @@ const resultRegion = chart.createStateConfig({
       {
         guard: ({ context }) => mayHide(context),
         target: '.press',
-        actions: [notePress, hideWhatIsLeft],
+        actions: [notePress, hideFromStart],
       },
       { actions: notePress },
     ],
@@ -76,7 +76,10 @@ const resultRegion = chart.createStateConfig({
   },
 });
 
-/** A press is painted before the rest of the page follows it (docs/dev/adr/responsiveness.md). */
+/**
+ * Tracks whether the last press has been painted. Most of the page waits for that before it renders
+ * (docs/dev/adr/responsiveness.md).
+ */
 const paintRegion = chart.createStateConfig({
   initial: 'painted',
   states: { painted: { on: { pressed: 'due' } }, due: { tags: 'awaitsPaint', on: { painted: 'painted' } } },

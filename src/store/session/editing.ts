@@ -1,4 +1,4 @@
-/** What an edit does to the session's data. What it does to time is in `time-region.ts`. */
+/** How an edit changes the session's data. Its effect on playback is in `time-region.ts`. */
 
 import * as strings from '#strings/notices.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
@@ -30,7 +30,10 @@ export interface EditOptions extends Omit<StepOptions, 'pressed'> {
   readonly isExact?: boolean;
   /** A notice to show in place of the label. false: none, because the change is in view. */
   readonly says?: string | false | undefined;
-  /** `process`: only a selected process, so that a later request does not go to a crashed server by surprise. */
+  /**
+   * Clears the selection. `'process'` clears only a selected process, so that a later request does not go to a crashed
+   * server unexpectedly.
+   */
   readonly deselects?: true | 'process';
 }
 
@@ -39,31 +42,34 @@ export interface EditEvent extends EditOptions {
   readonly label: string;
 }
 
-/** Real ms of computing before the frame of a drag or a press. A view that is computed in two parts is also drawn twice. */
+/**
+ * How long to compute synchronously after a drag move or a press, in real ms. It is generous, because a view that is
+ * computed in two parts is also drawn twice.
+ */
 const EAGER_SHOWN_MS = 50;
 /** The work between keyframes during a drag, so that a move replays little before the fault. */
 const DRAG_KEYFRAME_WORK = 64;
-/** The playhead steps to a press that acts no further ahead, µs. */
-const NEAR = 1000;
+/** If a press takes effect at most this far ahead of the playhead, the playhead moves to it, µs. */
+const MAX_PRESS_LEAD = 1000;
 
-/** One move of a drag. A move that the scenario cannot hold is ignored. */
+/** Applies one move of a drag. A move that would make the scenario invalid is ignored. */
 export function drag(state: SessionData, event: EditEvent): Change {
   const changed = changedScenario(state.simulation, event);
   const cursorBeforeDrag = cursorBeforeEdit(state);
   if (!changed.ok) return { draft: shownRun(state), cursorBeforeDrag };
-  // A move continues from the one before, whose keyframes are nearer.
+  // Rewind from the previous move's run, whose keyframes are closer to the change.
   const [rewound] = rewind(shownRun(state), changed.value, DRAG_KEYFRAME_WORK);
   const horizon = dragHorizon({ ...state, simulation: rewound });
-  return showing(state, event, { draft: computeEagerly(state, rewound, horizon, EAGER_SHOWN_MS), cursorBeforeDrag });
+  return withPlayheadAtPress(state, event, { draft: computeEagerly(state, rewound, horizon, EAGER_SHOWN_MS), cursorBeforeDrag });
 }
 
-/** The playhead steps to a press that acts just ahead of it. */
-function timeAfter({ cursor }: SessionData, { actsAt = cursor }: EditOptions): TrueTime {
-  return actsAt > cursor && actsAt <= cursor + NEAR ? actsAt : cursor;
+/** The playhead's time after the edit. It moves to a press that takes effect just ahead of it. */
+function cursorAfterEdit({ cursor }: SessionData, { actsAt = cursor }: EditOptions): TrueTime {
+  return actsAt > cursor && actsAt <= cursor + MAX_PRESS_LEAD ? actsAt : cursor;
 }
 
-function showing(state: SessionData, event: EditOptions, change: Change): Change {
-  const at = timeAfter(state, event);
+function withPlayheadAtPress(state: SessionData, event: EditOptions, change: Change): Change {
+  const at = cursorAfterEdit(state, event);
   return at === state.cursor ? change : { ...change, ...seek({ ...state, ...change }, at) };
 }
 
@@ -71,7 +77,7 @@ export function cursorBeforeEdit({ draft, cursor, cursorBeforeDrag }: SessionDat
   return draft === undefined ? cursor : cursorBeforeDrag;
 }
 
-/** One step of Undo. The error says why the edit is refused. */
+/** Applies an edit as one undo step. The error is a notice that says why the edit is refused. */
 export function edit(state: SessionData, event: EditEvent): Result<Change, Notice> {
   const { label, actsAt, isExact = false, says, deselects } = event;
   const { cursor, reference } = state;
@@ -81,15 +87,15 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
   const changed = changedScenario(base, event);
   if (!changed.ok) return fail(nextNotice(state.notice, changed.error));
   const { scenario, lineage, openCopy } = placeEdit(state, base, changed.value, event.tried !== undefined);
-  const [rewound, same] = rewind(base, scenario);
+  const [rewound, unchangedUntil] = rewind(base, scenario);
   const isNow = isPressAtPlayhead(state, event);
   const simulation = isNow
-    ? computeEagerly(state, rewound, Math.min(actsAt ?? 0, cursor + NEAR), EAGER_SHOWN_MS)
+    ? computeEagerly(state, rewound, Math.min(actsAt ?? 0, cursor + MAX_PRESS_LEAD), EAGER_SHOWN_MS)
     : computeEagerly(state, rewound, Math.max(cursor, shownWindow(state).to));
   // In a comparison the old run shows what was replaced, so the notice need not.
-  const replacedFrom = reference === undefined && same < base.reached ? same + 1 : undefined;
+  const replacedFrom = reference === undefined && unchangedUntil < base.reached ? unchangedUntil + 1 : undefined;
   const pressed = isActing(state, event)
-    ? { before: cursor, after: timeAfter(state, event), hides: mayHide({ ...state, simulation }) }
+    ? { before: cursor, after: cursorAfterEdit(state, event), hides: mayHide({ ...state, simulation }) }
     : undefined;
   const edited: Change = {
     simulation,
@@ -102,17 +108,20 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
     pausesAtEnd: isExact,
     ...afterEdit(state, simulation, label, { ...event, pressed, lineage: event.lineage ?? lineage }),
     ...clampView(simulation, state),
-    notice: says === undefined ? editNotice(state.notice, simulation, label, replacedFrom) : saying(state.notice, says),
+    notice: says === undefined ? editNotice(state.notice, simulation, label, replacedFrom) : customNotice(state.notice, says),
     ...((deselects === true || (deselects && state.selection?.kind === deselects)) && NOTHING_SELECTED),
   };
-  return ok(showing(state, event, edited));
+  return ok(withPlayheadAtPress(state, event, edited));
 }
 
 export function isPressAtPlayhead({ draft, cursor }: SessionData, { actsAt }: EditOptions): boolean {
   return actsAt !== undefined && draft === undefined && actsAt >= cursor;
 }
 
-/** A fault that is dragged in, or put into the past of a run that has played to its end, changes the experiment instead. */
+/**
+ * Whether the edit is a press that intervenes in the run. A drag is not, and neither is a fault that is added in the
+ * past while the playhead is at the end: those count as setting up a different run.
+ */
 function isActing({ draft, cursor, simulation }: SessionData, { actsAt }: EditOptions): boolean {
   return actsAt !== undefined && draft === undefined && (actsAt >= cursor || cursor < simulation.scenario.duration);
 }
@@ -124,7 +133,7 @@ function changedScenario({ scenario, protocol }: Simulation, { change, label }: 
   return normal.ok ? normal : fail(refusalText(normal.error, wanted, label));
 }
 
-function saying(last: Notice | undefined, text: string | false): Notice | undefined {
+function customNotice(last: Notice | undefined, text: string | false): Notice | undefined {
   return text === false ? undefined : nextNotice(last, text, OFFER_UNDO);
 }
 
@@ -137,7 +146,7 @@ function editNotice(last: Notice | undefined, run: Simulation, label: string, re
   };
 }
 
-/** Another run, of any protocol, as one step of Undo. By default it starts a new lineage. */
+/** Replaces the run with another of any protocol, as one undo step. By default it starts a new lineage. */
 export function replace(
   state: SessionData,
   run: Subject,
@@ -154,7 +163,7 @@ export function replace(
   };
 }
 
-/** A computed run as an edit, as for marks or typed code. The view stays, and there is no notice. */
+/** Applies an already computed run as an edit, as for marks or typed code. The view stays, and there is no notice. */
 export function revise(state: SessionData, revised: Simulation, label: string, options: StepOptions): Change {
   const { scenario, lineage, openCopy } = placeEdit(state, state.simulation, revised.scenario, false);
   const isRenamed = options.lineage === undefined && scenario !== revised.scenario;

@@ -13,7 +13,7 @@ import type { Change, Goal, Modes, SessionData, Surroundings } from './state.ts'
 import type { Side } from './undoing.ts';
 
 export interface StartOptions {
-  /** See `SessionData`. */
+  /** Both fields are described in `RunData`. */
   readonly readMs?: number;
   readonly pausesAtEnd?: boolean;
 }
@@ -71,5 +71,5 @@ export type On<Type extends SessionEvent['type'] = SessionEvent['type']> = (args
 export function change<Type extends SessionEvent['type'] = SessionEvent['type']>(
   update: (state: SessionData, event: Of<Type>) => Change,
 ) {
-  return chart.assign(({ context, event }) => update(context, event as Of<Type>)); // by the transition that has it
+  return chart.assign(({ context, event }) => update(context, event as Of<Type>)); // the transition fixes the type
 }

@@ -1,4 +1,4 @@
-/** When the result of a press, a try or a famous failure may be hidden, and when it has happened. */
+/** Decides when the result of a press, a try or a famous failure may be hidden, and when it is revealed. */
 
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { isWordedSheet } from '../../core/sim/strokes/stroke-lines.ts';
@@ -8,24 +8,29 @@ import { rootOf } from '../lineage.ts';
 import { plannedRun } from '../live.ts';
 import type { SessionData } from './state.ts';
 
-/** A lesson and a presentation have veils of their own. */
+/** Whether the result may be hidden. Not in a lesson or a presentation, which have their own veils. */
 export function mayHide(state: SessionData): boolean {
   const { keepsEnd, isStepwise, looksAhead, recording, reference } = state;
   return !keepsEnd && !isStepwise && !looksAhead && !recording && !reference && canBeGuessed(state.simulation);
 }
 
-/** Play by hand has a veil of its own. A puzzle and a drawing are worked on as a whole. */
+/** False for play by hand, which has its own veil, and for puzzles and drawings, where the user needs the whole run. */
 function canBeGuessed({ scenario, protocol }: Simulation): boolean {
-  const isWhole = scenario.goal !== undefined || protocol.logicalClock !== undefined || isWordedSheet(scenario);
-  return !isWhole && !scenario.faults.some(({ kind }) => kind === 'hold');
+  const needsWholeRun = scenario.goal !== undefined || protocol.logicalClock !== undefined || isWordedSheet(scenario);
+  return !needsWholeRun && !scenario.faults.some(({ kind }) => kind === 'hold');
 }
 
-/** A scenario does not say which of its lines were pressed, but Undo and the link that opened it do. */
+/**
+ * Whether the run contains a press that hid its result. The scenario does not record that, so this checks the undo
+ * history and the link that opened the run.
+ */
 export function hasPress({ wasOpenedWithPress, past, lineage }: Omit<SessionData, 'cursor'>): boolean {
   return wasOpenedWithPress || past.some((step) => step.pressed?.hides && rootOf(step.lineage) === rootOf(lineage));
 }
 
-/** The run may not have its new length yet, so the playhead must move first. */
+/**
+ * False until the playhead has moved past `hiding.from`, because right after a press the run may not be extended yet.
+ */
 export function hasPassedLastMoment(state: SessionData): boolean {
   const { cursor, hiding } = state;
   const end = endOf(plannedRun(state));
@@ -37,7 +42,7 @@ export function hasPassedLastMoment(state: SessionData): boolean {
   );
 }
 
-/** Without a deciding moment, a broken claim settles the result before the run ends. */
+/** Whether to reveal the result: at `decidedAt` if that is set, or else at the first broken claim or the run's end. */
 export function isDecided({ simulation, cursor, hiding }: SessionData): boolean {
   if (cursor === hiding.from) return false;
   if (hiding.decidedAt !== undefined) return cursor >= hiding.decidedAt;

@@ -18,11 +18,11 @@ import { type Change, type SessionData, shownRun } from './state.ts';
 /** A playhead this close to the end counts as at the end, µs. */
 const END_TOLERANCE = 1;
 
-/** `mayPassEnd`: also to a time past the end of a run that goes on. */
+/** Moves the playhead. With `mayPassEnd` it can go past the planned end, if the run is allowed to continue. */
 export function seek(before: SessionData, wanted: TrueTime, mayPassEnd = false): Change {
   const live = mayPassEnd && goesOn(before) ? watchedAt(plannedRun(before), wanted) : undefined;
   const state = { ...before, ...live };
-  const at = Math.min(wanted, barrierOf(state));
+  const at = Math.min(wanted, playheadLimit(state));
   const planned = plannedRun(state, state.draft);
   const run = at <= planned.scenario.duration ? planned : shownRun(state);
   const known = at > run.reached ? computeEagerly(state, run, at) : run;
@@ -38,42 +38,44 @@ export function seek(before: SessionData, wanted: TrueTime, mayPassEnd = false):
   };
 }
 
-/** Goes to a moment that a link names, with a timeline that is `shows` wide. */
+/** Goes to a moment that a link names. `shows` is the length of time that the timeline shows. */
 export function arrive(state: SessionData, at: TrueTime, shows: Micros | undefined): Change {
   const simulation = plannedRun(state);
   return { simulation, cursor: at, steppedTo: undefined, ...(!state.isWindowChosen && fitted(simulation, at, shows)) };
 }
 
 /** While a lesson's question is open, the playhead cannot pass the end of its step. */
-function barrierOf({ stretch, asks }: SessionData): TrueTime {
+function playheadLimit({ stretch, asks }: SessionData): TrueTime {
   return stretch !== undefined && asks === 'other' ? stretch.until : Number.POSITIVE_INFINITY;
 }
 
-/** Playing starts again where it cannot go on. */
+/**
+ * Prepares for playback. If it cannot continue from the playhead, rewinds to the start of the lesson's step or the run.
+ */
 export function beforePlaying(state: SessionData): Change {
   const { cursor, stretch } = state;
-  const starts = { heldSentence: undefined, steppedTo: undefined };
-  if (stretch !== undefined && cursor >= barrierOf(state)) return { ...seek(state, stretch.from), ...starts };
+  const cleared = { heldSentence: undefined, steppedTo: undefined };
+  if (stretch !== undefined && cursor >= playheadLimit(state)) return { ...seek(state, stretch.from), ...cleared };
   const isAtEnd = cursor >= endOf(shownRun(state)) - END_TOLERANCE && !goesOn(state);
-  return { ...starts, ...(isAtEnd && { cursor: 0 }) };
+  return { ...cleared, ...(isAtEnd && { cursor: 0 }) };
 }
 
-/** The time at which playing stops, or at least finds the end of the run. */
+/** The time up to which playback can go: the goal, the end of the lesson's step, or the current end of the run. */
 export function endOfPlaying(state: SessionData): TrueTime {
   const { goal, stretch, cursor } = state;
   const stops = [
     goal !== undefined && goal.at >= cursor && goal.at,
     stretch !== undefined && cursor < stretch.until && stretch.until,
   ];
-  return Math.min(...stops.filter((at) => at !== false), barrierOf(state), endOf(shownRun(state)));
+  return Math.min(...stops.filter((at) => at !== false), playheadLimit(state), endOf(shownRun(state)));
 }
 
-/** The next moment, at which playing rests. */
+/** The next moment at which playback waits for the sentence to be read. */
 export function nextRest(state: SessionData): TrueTime | undefined {
   return state.follows ? currentChapter(state)?.moments.find(({ at }) => at > state.cursor)?.at : undefined;
 }
 
-/** Whether playing pauses when it gets from the playhead to `at`. */
+/** Whether playback pauses when the playhead advances to `at`. */
 export function pausesAt(state: SessionData, at: TrueTime): boolean {
   const run = shownRun(state);
   if (at < endOfPlaying(state)) return false;
@@ -81,13 +83,13 @@ export function pausesAt(state: SessionData, at: TrueTime): boolean {
   return state.cursor < at && (comesToRest(run) || (state.pausesAtEnd && !isPastEnd(run)));
 }
 
-/** Playing also rests at the planned end, before more time is added. */
+/** Whether playback waits at `at`: at a moment, and at the planned end before more time is added. */
 export function restsAt(state: SessionData, at: TrueTime): boolean {
   const run = shownRun(state);
   return at > state.cursor && (at < endOf(run) ? at === nextRest(state) : !isPastEnd(run));
 }
 
-/** Says so if playing has stopped at the longest time that a run can have. */
+/** Adds a notice if playback has stopped because the run cannot be made any longer. */
 export function endNotice(state: SessionData): Change {
   const run = shownRun(state);
   if (state.goal !== undefined || !goesOn(state) || !isAtLimit(run) || state.cursor < endOf(run)) return {};
@@ -124,7 +126,7 @@ export function computeReference({ reference, stopwatch }: SessionData, ms: numb
   return further === simulation ? {} : { reference: { ...reference, simulation: further } };
 }
 
-/** The playhead moves back into the computed part. */
+/** Stops computing the run, and moves the playhead back into the computed part. */
 export function stopComputing(state: SessionData): Change {
   const { scenario, reached } = shownRun(state);
   const cursor = Math.min(state.cursor, Math.max(reached, 0));

@@ -32,7 +32,7 @@ export function begun(state: SessionData, { scenario, protocol }: Subject, at: T
   return computeEagerly(state, run, at + FIRST_VIEW, end - state.stopwatch());
 }
 
-/** `shows`: the width of the first view, µs; by default as wide as stays readable. */
+/** `shows`: the length of time in the first view, µs. Defaults to the longest that is still readable. */
 export function openedAt(simulation: Simulation, at: TrueTime, shows?: Micros): Omit<RunData, 'axis'> {
   const cursor = clampCursor(simulation, at);
   const limit = limitText(simulation);
@@ -69,5 +69,5 @@ export function openedAt(simulation: Simulation, at: TrueTime, shows?: Micros): 
   };
 }
 
-/** Events have other numbers in another run. */
+/** Clears the selection, because event ids are not valid in another run. */
 export const NOTHING_SELECTED = { selection: undefined, comparing: undefined, hover: undefined } as const;

@@ -1,4 +1,7 @@
-/** Which run the session has, and whether a drag is trying out another. It tells the other regions of each change. */
+/**
+ * The region that manages the session's run, and tracks whether a drag is previewing another. It raises an event for
+ * the other regions after each change.
+ */
 
 import * as strings from '#strings/notices.ts';
 import { assert } from '../../core/base/assert.ts';
@@ -18,7 +21,7 @@ const open = change<'open'>((state, { run, at, shows, recording }) => ({
   opening: state.opening + 1,
 }));
 
-const startOf = (state: SessionData) => ({ before: state.simulation.scenario, cursor: cursorBeforeEdit(state) });
+const stateBeforeEdit = (state: SessionData) => ({ before: state.simulation.scenario, cursor: cursorBeforeEdit(state) });
 
 const applyEdit = chart.enqueueActions(({ context, event, enqueue }) => {
   assert(event.type === 'edit', 'an edit');
@@ -27,14 +30,14 @@ const applyEdit = chart.enqueueActions(({ context, event, enqueue }) => {
   enqueue.assign(edited.value);
   const { actsAt, isExact = false } = event;
   const isActing = edited.value.past?.at(-1)?.pressed !== undefined;
-  enqueue.raise({ type: 'edited', ...startOf(context), actsAt, isActing, isExact });
+  enqueue.raise({ type: 'edited', ...stateBeforeEdit(context), actsAt, isActing, isExact });
   if (isPressAtPlayhead(context, event)) enqueue.raise({ type: 'pressed' });
 });
 
 const applyDrag = chart.enqueueActions(({ context, event, enqueue }) => {
   assert(event.type === 'drag', 'a drag');
   enqueue.assign(drag(context, event));
-  enqueue.raise({ type: 'dragged', ...startOf(context), actsAt: undefined, isActing: false, isExact: false });
+  enqueue.raise({ type: 'dragged', ...stateBeforeEdit(context), actsAt: undefined, isActing: false, isExact: false });
 });
 
 const applyUndo = chart.enqueueActions(({ context, event, enqueue }) => {

@@ -81,7 +81,7 @@ export function createSession(
       };
     },
     setAside: (): SessionAside => ({ state: now, snapshot }),
-    /** Brings back a session that was set aside, in the surroundings of now. */
+    /** Restores a session that was set aside, with the page's current surroundings. */
     restore: ({ snapshot: { value, context } }: SessionAside, surroundings: Surroundings): void =>
       publish(
         sessionChart.resolveState({
@@ -113,7 +113,7 @@ function sessionOf({ context, tags }: Snapshot): SessionNow {
 
 function runEvents(send: Send, getState: () => Session) {
   return {
-    /** `shows`: the width of the first view, µs; by default as wide as stays readable. */
+    /** `shows`: the length of time in the first view, µs. Defaults to the longest that is still readable. */
     open: (scenario: Scenario, protocol: ProtocolDefinition, at: TrueTime = 0, shows?: Micros): void =>
       send({ type: 'open', run: { scenario, protocol }, at, shows }),
     /** Opens a run that is computed already. */
@@ -124,21 +124,26 @@ function runEvents(send: Send, getState: () => Session) {
       if (recording !== undefined) recording.edit(change, settled);
       else send({ ...options, type: settled ? 'edit' : 'drag', change, label });
     },
-    /** Shows another run, of any protocol, as one step of Undo. By default it starts a new lineage, and the playhead stays. */
+    /**
+     * Replaces the run with another of any protocol, as one undo step. By default it starts a new lineage, and the
+     * playhead stays.
+     */
     replace: (
       scenario: Scenario,
       protocol: ProtocolDefinition,
       label: string,
       options: StepOptions & { readonly at?: TrueTime } = {},
     ): void => send({ type: 'replace', run: { scenario, protocol }, label, options }),
-    /** Takes a computed run as an edit, as for marks or typed code. The view stays, and there is no notice. */
+    /**
+     * Applies an already computed run as an edit, as for marks or typed code. The view stays, and there is no notice.
+     */
     revise: (run: Simulation, label: string, options: StepOptions = {}): void =>
       send({ type: 'revise', run, label, options }),
     undo: (): void => send({ type: 'undo', side: 'past' }),
     redo: (): void => send({ type: 'undo', side: 'future' }),
     /** Starts a comparison with the run before the last edit, or else with the current run. */
     fork: (): void => send({ type: 'fork' }),
-    /** Ends the comparison with the old run, its future included; Undo brings the new one back. */
+    /** Ends the comparison and returns to the whole old run. Undo brings the new one back. */
     backToOld: (): void => send({ type: 'backToOld' }),
     stopComputing: (): void => send({ type: 'stopComputing' }),
     surround: (surroundings: Surroundings): void => send({ type: 'surround', surroundings }),
@@ -148,25 +153,32 @@ function runEvents(send: Send, getState: () => Session) {
 
 function timeEvents(send: Send) {
   return {
-    /** At the end of a run that does not go on, playing starts again. */
+    /** Plays. At the end of a run that cannot continue, it restarts from the beginning. */
     play: (goal?: Goal): void => send({ type: 'play', goal }),
-    /** Plays a run that the user has asked to see, once its sentence is read. Not in a presentation, or with reduced motion. */
+    /**
+     * Starts playing a run that the user has just opened. It does not play in a presentation, or with reduced motion.
+     */
     start: (options: StartOptions = {}): void => send({ type: 'start', options }),
-    /** Goes there, and plays unless the user has paused. */
+    /** Moves the playhead to `at`, and plays unless the user has paused. */
     playFrom: (at: TrueTime): void => send({ type: 'playFrom', at }),
     /** Plays quickly to the goal, and pauses there. */
     step: (goal: Goal): void => send({ type: 'step', goal }),
-    /** The user pauses, perhaps at another time, or at one `event` of that time. No press ends this pause. */
+    /**
+     * A pause by the user, optionally at time `at` and at one `event` of that time. A press does not resume playback.
+     */
     pause: (at?: TrueTime, event?: EventId): void => send({ type: 'pause', at, event }),
-    /** The lab pauses, as for a link or a tool. `at` may be past the end of a run that goes on. A press plays on. */
+    /**
+     * An automatic pause, as for a link or a tool. A press resumes playback. `at` may be past the planned end, if the
+     * run is allowed to continue.
+     */
     stop: (at?: TrueTime): void => send({ type: 'stop', at }),
-    /** The lab pauses at the run's result. */
+    /** An automatic pause at the planned end, where the result is shown. */
     showEnd: (): void => send({ type: 'showEnd' }),
-    /** The lab pauses at a moment, in a timeline that is `shows` wide. */
+    /** An automatic pause at a moment. `shows` is the length of time that the timeline shows. */
     arrive: (at: TrueTime, shows?: Micros): void => send({ type: 'arrive', at, shows }),
     /** The user moves the playhead. A run that plays goes on from there. */
     seek: (at: TrueTime): void => send({ type: 'seek', at }),
-    /** Playing has moved the playhead. */
+    /** Playback has advanced the playhead by one frame. */
     frame: (to: TrueTime): void => send({ type: 'frame', to }),
     /** Halts a run that plays. `resume` lets it go on, unless anything else has paused or moved it meanwhile. */
     suspend: (): void => send({ type: 'suspend' }),
@@ -176,11 +188,17 @@ function timeEvents(send: Send) {
 
 function resultEvents(send: Send) {
   return {
-    /** For a try or a famous failure. `decidedAt`: the moment that decides a guess, at which the result shows. */
+    /**
+     * Hides the result of a try or a famous failure. `decidedAt`: the time that decides the user's guess and reveals
+     * the result.
+     */
     hideResult: (decidedAt?: TrueTime): void => send({ type: 'hide', reason: 'try', decidedAt }),
-    /** For the question of a link about the time `at`. */
+    /** Hides the run after `at`, for a link that asks a question about that time. */
     ask: (at: TrueTime): void => send({ type: 'hide', reason: 'question', decidedAt: at + 1 }),
-    /** For a run that was opened with presses. `saysSo`: its link says that, so new links must too. */
+    /**
+     * Hides the result of an opened run that contains presses. `saysSo`: its link has `hide=result`, so links that are
+     * made from it must have that too.
+     */
     hideOpened: (saysSo: boolean): void => send({ type: 'hideOpened', saysSo }),
     showResult: (): void => send({ type: 'showResult' }),
   };

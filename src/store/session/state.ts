@@ -17,26 +17,26 @@ import type { Told, ToldHistory } from '../told.ts';
 import type { UndoEntry } from '../undo.ts';
 import type { Reference } from '../what-if.ts';
 
-/** What the page around the run demands of it. Opening a run does not change it. */
+/** The state of the page that affects how the session behaves. Opening a run does not change it. */
 export interface Surroundings {
-  /** The page is about a run of this length, as a lesson is. */
+  /** The run must not continue past its planned end, as in a lesson. */
   readonly keepsEnd: boolean;
   readonly isPresenting: boolean;
   /** A presentation shows the run only up to the playhead, and waits after an edit. */
   readonly isStepwise: boolean;
-  /** A lesson's author records the playhead with each step. */
+  /** The lesson editor is open. It records the playhead with each step, so an edit must not start playback. */
   readonly isWriting: boolean;
-  /** The run is set by a lesson's task. */
+  /** The current step of a lesson has a task. */
   readonly hasTask: boolean;
   /** A lesson has asked about the run. `event`: the learner must pick one, and so has to see them all. */
   readonly asks: 'event' | 'other' | undefined;
   /** A tool is open that is about the whole run, such as a fault map. */
   readonly looksAhead: boolean;
-  /** False if the user's system asks for reduced motion. Then nothing plays unasked. */
+  /** False if the user's system asks for reduced motion. Then nothing plays automatically. */
   readonly allowsMotion: boolean;
 }
 
-/** Where playing stops. `event` is then the one that the sentence tells. */
+/** Where playback stops. If `event` is set, the sentence then describes that event. */
 export interface Goal {
   readonly at: TrueTime;
   readonly event?: EventId | undefined;
@@ -50,9 +50,12 @@ export interface Stretch {
 
 export interface LastEdit {
   readonly before: Scenario;
-  /** The playhead, if a press added or ended a fault or a request. It may act earlier, as a drop does at its send. */
+  /**
+   * The playhead's time, if the edit was a press that added or ended a fault or a request. The edit itself may take
+   * effect earlier: a dropped message is dropped when it is sent.
+   */
   readonly pressedAt?: TrueTime | undefined;
-  /** The run has not yet been given the time that the edit's consequences need. */
+  /** The run may still have to be extended, so that the edit's consequences fit. */
   readonly needsRoom: boolean;
 }
 
@@ -70,7 +73,7 @@ export interface RunData extends LiveState, ViewState, Omit<CopyState, 'isPresen
   readonly speed: number;
   /** The speed adapts to what happens (`tempo.ts`), scaled by `speed` relative to the usual speed. */
   readonly follows: boolean;
-  /** A static page has shown the opening sentence for so long before the run began to play, real ms. */
+  /** How long the static page showed the opening sentence before playback began, in real ms. */
   readonly readMs: number;
 
   readonly selection: Selection;
@@ -88,17 +91,21 @@ export interface RunData extends LiveState, ViewState, Omit<CopyState, 'isPresen
   /** The scenario whose computation the user has stopped. An edit makes another scenario, which is computed again. */
   readonly stoppedScenario: Scenario | undefined;
 
-  /** A hidden result shows only once the playhead has left `from`, and at `decidedAt` if a guess is decided there. */
+  /**
+   * A hidden result is revealed only after the playhead has left `from`. If `decidedAt` is set, it is revealed there.
+   */
   readonly hiding: { readonly from: TrueTime; readonly decidedAt?: TrueTime | undefined };
-  /** The link that opened the run said that it has presses. */
+  /** The link that opened the run had `hide=result`, which says that the run contains the sender's presses. */
   readonly wasOpenedWithPress: boolean;
 
   readonly told: Told | undefined;
   /** The last moments found. They stay during a drag, and after an edit until the new ones are known. */
   readonly chapter: KnownChapter | undefined;
-  /** It stays like the chapter. */
+  /** Like `chapter`, it is kept during a drag, and after an edit until the new one is known. */
   readonly history: ToldHistory | undefined;
-  /** After the last moment, sentences may pass too fast to be read. This one stays for now. */
+  /**
+   * After the last moment, sentences could change too fast to read. This one is shown until there was time to read it.
+   */
   readonly heldSentence: Moment | undefined;
 }
 
@@ -115,11 +122,11 @@ export type Change = Partial<SessionData>;
 /** The states of the chart, as views ask for them. Each is true while a state with that tag is active. */
 export interface Modes {
   readonly playing: boolean;
-  /** The user has paused or stepped, so no press plays on. */
+  /** The user has paused or stepped, so a press does not resume playback. */
   readonly isPausedByUser: boolean;
   /** Playing waits at a moment, so that its sentence can be read. */
   readonly isResting: boolean;
-  /** It plays only up to the next stop, and faster. */
+  /** Playback runs faster, and only up to the next stop. */
   readonly isStepping: boolean;
   readonly isDragging: boolean;
   /** The playhead is in a part that is played by hand. */
@@ -138,7 +145,7 @@ export interface SessionNow extends SessionData, Modes {}
 /** The session without its playhead, which has a store of its own. */
 export type Session = Omit<SessionNow, 'cursor'>;
 
-/** The run in the picture: during a drag, the one that letting go would give. */
+/** The run to show. During a drag, this is the draft. */
 export function shownRun({ draft, simulation }: LiveState): Simulation {
   return draft ?? simulation;
 }
@@ -149,7 +156,10 @@ export function isCatchingUp(state: LiveState & Pick<SessionData, 'cursor'>): bo
   return status === 'running' && state.cursor > Math.max(reached, 0);
 }
 
-/** Whether the user has stopped the computation. Playing, or a seek beyond the computed part, overrides that while it lasts. */
+/**
+ * Whether the user has stopped the computation. It is false during playback, and while the playhead is beyond the
+ * computed part.
+ */
 export function isStopped(state: SessionNow): boolean {
   return isSameScenario(state.stoppedScenario, shownRun(state).scenario) && !state.playing && !isCatchingUp(state);
 }

@@ -1,4 +1,7 @@
-/** The modes of time: who has paused the run, or how it plays. Only this file decides whether it plays. The docs draw the transitions that have a `description`. */
+/**
+ * The playback region: whether the run is paused and by whom, or how it plays. Only this file decides whether it plays.
+ * Transitions that have a `description` appear in the diagram in the docs.
+ */
 
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { following } from '../../story/view/view.ts';
@@ -10,8 +13,8 @@ import { type Change, type SessionData, shownRun } from './state.ts';
 
 const moveTo = (state: SessionData, at: TrueTime | undefined): Change => (at === undefined ? {} : seek(state, at));
 
-const goThere = change<'pause' | 'seek' | 'playFrom'>((state, { at }) => moveTo(state, at));
-const stopThere = change<'stop'>((state, { at }) => (at === undefined ? {} : seek(state, at, true)));
+const seekToTarget = change<'pause' | 'seek' | 'playFrom'>((state, { at }) => moveTo(state, at));
+const seekMaybePastEnd = change<'stop'>((state, { at }) => (at === undefined ? {} : seek(state, at, true)));
 const goToMoment = change<'arrive'>((state, { at, shows }) => arrive(state, at, shows));
 const advance = change<'frame'>((state, { to }) => ({
   cursor: to,
@@ -19,23 +22,26 @@ const advance = change<'frame'>((state, { to }) => ({
 }));
 const startPlaying = change(() => ({ goal: undefined, steppedTo: undefined }));
 
-const isThere: On<'frame'> = ({ context, event }) => pausesAt(context, event.to);
+const shouldPause: On<'frame'> = ({ context, event }) => pausesAt(context, event.to);
 const mayPlay: On = ({ context }) => mayPlayUnasked(context);
 
-/** A run that plays, or that the lab has paused, plays the edit. */
+/** Plays an edit from the time at which it takes effect. Used during playback and in an automatic pause. */
 const playEdit = {
   target: '#resting',
   actions: [change<'edited'>((state, event) => moveTo(state, playsFrom(state, event))), startPlaying],
 } as const;
 const hasSomethingToPlay: On<'edited' | 'dragged'> = ({ context, event }) => playsFrom(context, event) !== undefined;
 
-/** A press plays on. A moved fault is replayed only from an end of the run, or for a lesson's learner, who waits for it. */
-function wakesUp(state: SessionData, edited: Edited): boolean {
+/**
+ * Whether an edit ends an automatic pause. A press does. Another edit, such as moving a fault, does only at the start
+ * or the end of the run, or in a lesson, where the learner is waiting to see its effect.
+ */
+function resumesPlayback(state: SessionData, edited: Edited): boolean {
   const isAtEdge = state.cursor <= 0 || state.cursor >= edited.before.duration;
   return (edited.actsAt !== undefined || isAtEdge || state.keepsEnd) && playsFrom(state, edited) !== undefined;
 }
 
-/** Only a press lets a presentation play on. */
+/** In a presentation, every edit other than a press pauses playback. */
 const waitForTeacher = {
   guard: (({ context, event }) =>
     waitsForTeacher(context, event) && (event.type === 'dragged' || event.actsAt === undefined)) satisfies On<
@@ -58,7 +64,7 @@ export const timeRegion = chart.createStateConfig({
       { guard: mayPlay, target: '#resting', actions: [change<'start'>((_, { options }) => options), startPlaying] },
       { actions: change<'start'>((_, { options }) => options) },
     ],
-    playFrom: [{ guard: mayPlay, target: '#resting', actions: [goThere, startPlaying] }, { actions: goThere }],
+    playFrom: [{ guard: mayPlay, target: '#resting', actions: [seekToTarget, startPlaying] }, { actions: seekToTarget }],
     step: {
       description: '(Next)',
       target: '#stepping',
@@ -68,17 +74,17 @@ export const timeRegion = chart.createStateConfig({
       description: '(Pause)',
       target: '#byUser',
       actions: [
-        goThere,
-        // A lesson may hold the playhead back.
+        seekToTarget,
+        // The playhead may not have reached `at`, because a lesson's question can limit it.
         change<'pause'>(({ cursor }, { at, event }) =>
           event !== undefined && cursor === at ? { steppedTo: event } : {},
         ),
       ],
     },
-    stop: { target: '#byLab', actions: stopThere },
+    stop: { target: '#byLab', actions: seekMaybePastEnd },
     arrive: { target: '#byLab', actions: goToMoment },
     showEnd: { target: '#byLab', actions: change((state) => seek(state, plannedRun(state).scenario.duration)) },
-    seek: { target: '#byUser', actions: goThere },
+    seek: { target: '#byUser', actions: seekToTarget },
     stopComputing: { target: '#byUser', actions: change(stopComputing) },
     edited: waitForTeacher,
     dragged: waitForTeacher,
@@ -88,20 +94,20 @@ export const timeRegion = chart.createStateConfig({
       initial: 'byLab',
       entry: change(() => ({ goal: undefined, heldSentence: undefined })),
       states: {
-        /** At a result, for a link, or for a tool. */
+        /** An automatic pause: at a result, for a link, or for a tool. */
         byLab: {
           id: 'byLab',
           on: {
-            edited: { description: '(a press)', guard: ({ context, event }) => wakesUp(context, event), ...playEdit },
+            edited: { description: '(a press)', guard: ({ context, event }) => resumesPlayback(context, event), ...playEdit },
           },
         },
-        /** A pause lasts: only a control of time ends it. */
+        /** A pause by the user. Edits do not end it; the playback controls do. */
         byUser: {
           id: 'byUser',
           tags: 'isPausedByUser',
           on: {
-            playFrom: { actions: goThere },
-            stop: { actions: stopThere },
+            playFrom: { actions: seekToTarget },
+            stop: { actions: seekMaybePastEnd },
 
             edited: [waitForTeacher, { description: '(a press)' }],
           },
@@ -113,7 +119,7 @@ export const timeRegion = chart.createStateConfig({
       tags: 'playing',
       on: {
         frame: [
-          { description: '(at the result)', guard: isThere, target: '#byLab', actions: [advance, change(endNotice)] },
+          { description: '(at the result)', guard: shouldPause, target: '#byLab', actions: [advance, change(endNotice)] },
           {
             description: '(at a moment)',
             guard: ({ context, event }) => restsAt(context, event.to),
@@ -122,7 +128,7 @@ export const timeRegion = chart.createStateConfig({
           },
           { description: '(once it is read)', target: '#moving', actions: advance },
         ],
-        seek: { target: '#moving', actions: goThere },
+        seek: { target: '#moving', actions: seekToTarget },
         edited: { guard: hasSomethingToPlay, ...playEdit },
         returned: '#byLab',
         suspend: '#suspended',
@@ -131,7 +137,7 @@ export const timeRegion = chart.createStateConfig({
         moving: { id: 'moving' },
         /** At a moment, until its sentence is read. */
         resting: { id: 'resting', tags: 'isResting' },
-        /** On the way to the next stop. The user has stepped, so the pause there is theirs. */
+        /** Playing up to the next stop after the user has stepped. The pause there counts as a pause by the user. */
         stepping: {
           id: 'stepping',
           tags: 'isStepping',
@@ -139,14 +145,14 @@ export const timeRegion = chart.createStateConfig({
             frame: [
               {
                 description: '(at the stop)',
-                guard: isThere,
+                guard: shouldPause,
                 target: '#byUser',
                 actions: [advance, change(({ goal }) => ({ steppedTo: goal?.event }))],
               },
               { actions: advance },
             ],
-            seek: { target: '#byUser', actions: goThere },
-            playFrom: { target: '#byUser', actions: goThere },
+            seek: { target: '#byUser', actions: seekToTarget },
+            playFrom: { target: '#byUser', actions: seekToTarget },
             edited: [waitForTeacher, { target: '#byUser' }],
             returned: '#byUser',
             suspend: '#byUser',
@@ -154,7 +160,7 @@ export const timeRegion = chart.createStateConfig({
         },
       },
     },
-    /** A dialog is open, or a frame is out of view. */
+    /** The Share dialog is open, or the embedded player is scrolled out of view. */
     suspended: { id: 'suspended', on: { resume: '#resting', returned: '#byLab' } },
   },
 });

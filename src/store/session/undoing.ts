@@ -12,7 +12,10 @@ import type { Change, SessionData } from './state.ts';
 /** The stack from which a step is taken: `past` for Undo. */
 export type Side = 'past' | 'future';
 
-/** The playhead returns to a press, and to a move by hand. undefined: it stays, as for a setting or a drag. */
+/**
+ * Where Undo or Redo moves the playhead: to the press or the move by hand. undefined: it stays, as for a setting or a
+ * drag.
+ */
 export function returnTime({ heldAt, pressed }: UndoEntry, from: Side): TrueTime | undefined {
   return heldAt ?? (from === 'past' ? pressed?.before : pressed?.after);
 }

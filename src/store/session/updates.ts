@@ -1,4 +1,4 @@
-/** The session's events that change its data, and no mode. Each function gives the change. */
+/** The session's events that change its data but not the statechart's state. Each function returns the change. */
 
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -19,19 +19,25 @@ export const UPDATES = {
   setSpeed: (_: State, speed: number): Change => ({ speed: Math.min(Math.max(speed, SPEEDS.min), SPEEDS.max) }),
   /** Switches between adaptive and constant speed. */
   follow: (_: State, follows: boolean): Change => ({ follows, speed: SPEEDS.usual }),
-  /** Playing pauses at its end. While a question is open the playhead cannot pass that, and Play there starts it again. */
+  /**
+   * Playback pauses at the end of `stretch`. While a question is open, the playhead cannot pass that end, and Play
+   * there restarts the stretch.
+   */
   limitTo: (_: State, stretch: Stretch | undefined): Change => ({ stretch }),
 
-  /** undefined: the lab chooses it again. */
+  /** Sets the timeline's window. With undefined, the window is chosen automatically again. */
   setWindow: (state: State, window: TimeSpan | undefined): Change => choosing(state, window),
   /** Brings a span into view, unless the user has chosen the window or is dragging a fault. */
   reveal: ({ window, simulation, isWindowChosen, draft }: State, span: TimeSpan): Change =>
     isWindowChosen || draft ? {} : { window: revealing(window, simulation.scenario.duration, span) },
-  /** Switches between every message in true time, and folded routine. A chosen window stays. */
+  /**
+   * Switches between drawing every message in true time, and folding routine messages. A window that the user chose
+   * stays.
+   */
   showTrueTime: (_: State, isTrueTime: boolean): Change => ({ isTrueTime }),
   /** The timeline reports how it has folded time. */
   setAxis: (_: State, axis: ViewState['axis']): Change => ({ axis }),
-  /** Puts the playhead and the window exactly there, as when a view is left again. */
+  /** Sets the playhead and the window without any adjustment, for example to restore them when a view closes. */
   setView: (_: State, view: Partial<Pick<State, 'cursor' | 'window' | 'isWindowChosen' | 'isTrueTime'>>): Change =>
     view,
 
@@ -47,7 +53,7 @@ export const UPDATES = {
     notice: text === undefined ? undefined : nextNotice(notice, text),
   }),
 
-  /** Ends the comparison with the new run. */
+  /** Ends the comparison and keeps the new run. */
   keepNew: (): Change => ({ reference: undefined }),
   restoreUndo: (_: State, stacks: Pick<State, 'past' | 'future'>): Change => stacks,
   /** The fault track shows `draft` until its run is recorded. */
@@ -58,19 +64,19 @@ export const UPDATES = {
   compute,
   computeReference,
   resumeComputing: (): Change => ({ stoppedScenario: undefined }),
-  /** Takes the run that has the time which the last edit needs. */
+  /** Stores the run that was extended for the last edit. */
   takeRoom: (state: State, run: Simulation): Change => ({
     lastEdit: state.lastEdit && { ...state.lastEdit, needsRoom: false },
     ...(run !== plannedRun(state) && watchedAt(run, state.cursor)),
   }),
-  /** Takes a run that goes on past the planned end. */
+  /** Stores a run that continues past the planned end. */
   takeLongerRun: (state: State, simulation: Simulation): Change => {
     const planned = plannedRun(state);
     return { simulation, planned, cursor: Math.max(state.cursor, planned.reached + 1) };
   },
-  /** Takes what the narrator has found. */
+  /** Stores what the narrator has computed. */
   takeTold: (_: State, told: Partial<Pick<State, 'told' | 'chapter' | 'history' | 'heldSentence'>>): Change => told,
-  /** Asks for the chapter of the history before those that are shown. */
+  /** Requests the chapter of the history that precedes the rows shown. */
   showEarlier: ({ history, cursor }: State): Change => {
     const from = firstToldTime(history, cursor);
     return history && from ? { history: { ...history, wantedAt: from - 1 } } : {};

@@ -1,4 +1,4 @@
-/** What a press, a drag or a key makes of a sheet that is shown as the plain diagram. */
+/** Turns a press, a drag or a key on the space-time diagram into an edit of the drawing. */
 
 import { present } from '../../core/base/assert.ts';
 import { clamp, type Point } from '../../core/base/geometry.ts';
@@ -19,13 +19,13 @@ export interface Sheet {
 export interface Drag {
   readonly start: Point;
   readonly end: Point;
-  /** The pointer has been away from its first lane. If it comes back, it has drawn an arc. */
+  /** The pointer has left its starting lane. If it returns there, the drag is a message from the process to itself. */
   readonly hasLeft: boolean;
 }
 
-/** To scale, events snap to this many places. */
+/** In a diagram that is drawn to scale, events snap to a grid with about this many positions. */
 const GRID = 80;
-/** In places of the grid: how far a key moves an event, and how far on a new one is put. */
+/** In grid units: how far a key moves an event, and how much later a new event is placed. */
 const STEPS = { key: 2, added: 6 };
 
 /** The strokes that begin or end at a dot. */
@@ -33,7 +33,7 @@ export function strokesAt({ strokes }: Pick<Sheet, 'strokes'>, dot: Place | unde
   return strokes.filter(({ stamps }) => [stamps.from, stamps.to ?? -1].some((stamp) => dot?.events?.includes(stamp)));
 }
 
-function leaving({ strokes }: Sheet, { events }: Place): readonly TracedStroke[] {
+function strokesFrom({ strokes }: Sheet, { events }: Place): readonly TracedStroke[] {
   return strokes.filter(({ stamps }) => events?.includes(stamps.from));
 }
 
@@ -41,69 +41,75 @@ export function pressed(sheet: Sheet, point: Point): Redrawing {
   return { erased: [], stroke: { from: freeSpot(sheet, sheet.layout.spotAt(point)) } };
 }
 
-/** Along its lane a dot moves. A drag from an empty place, onto a dot or too far for a move is a bar. Any other drag sends a message. */
+/**
+ * Dragging a dot along its lane moves it. A drag along a lane draws a bar instead if it starts at an empty spot, ends
+ * on a later dot, or goes too far for a move. Any other drag sends a message.
+ */
 export function dragged(sheet: Sheet, { start, end, hasLeft }: Drag): Redrawing | undefined {
   const { layout } = sheet;
-  const held = dotAt(layout, start);
-  const from = held ?? layout.spotAt(start);
+  const grabbedDot = dotAt(layout, start);
+  const from = grabbedDot ?? layout.spotAt(start);
   const to = layout.spotAt(end);
   const isOnLaterDot = (dotAt(layout, end)?.at ?? 0) > from.at;
-  const move = held && to.lane === from.lane && !hasLeft && !isOnLaterDot && moved(sheet, held, to.at);
+  const move = grabbedDot && to.lane === from.lane && !hasLeft && !isOnLaterDot && moveDot(sheet, grabbedDot, to.at);
   if (move) return move;
   if (to.lane === from.lane && (to.at <= from.at || distanceToLane(layout, to.lane, end) > 2 * REACH)) return undefined;
-  return (to.lane === from.lane && !hasLeft ? barred : sent)(sheet, from, dotAt(layout, end) ?? to);
+  return (to.lane === from.lane && !hasLeft ? drawBar : drawMessage)(sheet, from, dotAt(layout, end) ?? to);
 }
 
-function barred(sheet: Sheet, start: Place, end: Place): Redrawing | undefined {
+function drawBar(sheet: Sheet, start: Place, end: Place): Redrawing | undefined {
   const from = { ...freeSpot(sheet, start), ...(start.events && { at: start.at }) };
   const to = end.events ? { ...from, at: end.at } : freeSpot(sheet, end);
   const next = end.events ? undefined : { erased: [], stroke: { from: to } };
-  return to.at - from.at > unitOf(sheet)
+  return to.at - from.at > gridUnit(sheet)
     ? { erased: [], stroke: start.events ? undefined : { from }, next, bar: [from, to] }
     : undefined;
 }
 
 export function movedByKey(sheet: Sheet, dot: Dot, direction: number): Redrawing | undefined {
-  return moved(sheet, dot, dot.at + direction * STEPS.key * unitOf(sheet));
+  return moveDot(sheet, dot, dot.at + direction * STEPS.key * gridUnit(sheet));
 }
 
 export function addedTo(sheet: Sheet, lane: number): Redrawing {
-  const at = (sheet.layout.dots.at(-1)?.at ?? sheet.layout.content.span.from) + STEPS.added * unitOf(sheet);
+  const at = (sheet.layout.dots.at(-1)?.at ?? sheet.layout.content.span.from) + STEPS.added * gridUnit(sheet);
   return { erased: [], stroke: { from: freeSpot(sheet, { lane, at }) } };
 }
 
 export function sentTo(sheet: Sheet, dot: Dot, lane: number): Redrawing | undefined {
-  return sent(sheet, dot, { lane, at: dot.at + STEPS.added * unitOf(sheet) });
+  return drawMessage(sheet, dot, { lane, at: dot.at + STEPS.added * gridUnit(sheet) });
 }
 
 type Place = Pick<Dot, 'lane' | 'at' | 'events'>;
 
-/** A local event becomes the send or the receipt, a send becomes a broadcast, and a receipt is answered at once. */
-function sent(sheet: Sheet, start: Place, end: Place): Redrawing | undefined {
-  const [first, last] = [start, end].map((one) => leaving(sheet, one)[0]);
+/**
+ * Draws a message. A local event at either end becomes its send or its receipt. Starting at a send makes that a
+ * broadcast, and starting at a receipt sends an immediate reply.
+ */
+function drawMessage(sheet: Sheet, start: Place, end: Place): Redrawing | undefined {
+  const [first, last] = [start, end].map((one) => strokesFrom(sheet, one)[0]);
   const from = first?.from ?? { ...freeSpot(sheet, start), ...(start.events && { at: start.at + AT_ONCE }) };
   const receipt = last && last.to === undefined && last.from.at > from.at ? last : undefined;
-  const to = receipt?.from ?? freeSpot(sheet, { ...end, at: Math.max(end.at, from.at + unitOf(sheet) / 2) });
+  const to = receipt?.from ?? freeSpot(sheet, { ...end, at: Math.max(end.at, from.at + gridUnit(sheet) / 2) });
   const erased = [first, receipt].flatMap((one) => (one && one.to === undefined ? one.fault : []));
   return to.at > from.at ? { erased, stroke: { from, to } } : undefined;
 }
 
 /**
- * No send passes one of its receipts, but in rows, where the two are level, one takes the other along. A reply that
- * shares its receipt's dot moves with it.
+ * Moves a dot. A send must stay before its receipts. In a diagram with rows, where both ends of a message are in one
+ * row, such a move takes the whole message along. A reply that shares the dot of a receipt moves with it.
  */
-function moved(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
-  const sends = leaving(sheet, dot);
+function moveDot(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
+  const sends = strokesFrom(sheet, dot);
   const received = strokesAt(sheet, dot).find((one) => !sends.includes(one));
   const spot = freeSpot(sheet, { lane: dot.lane, at }, dot);
   const from = received ? { ...spot, at: spot.at + AT_ONCE } : spot;
   if (sends.some(({ to }) => to && to.at <= from.at) || (received && received.from.at >= spot.at))
-    return sheet.choices.hasRows ? movedWhole(sheet, dot, spot.at) : undefined;
+    return sheet.choices.hasRows ? moveMessage(sheet, dot, spot.at) : undefined;
   const next = sends[0] && { erased: [sends[0].fault], stroke: { from, to: sends[0].to } };
   return received ? { erased: [received.fault], stroke: { from: received.from, to: spot }, next } : next;
 }
 
-function movedWhole(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
+function moveMessage(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
   const [stroke, other] = strokesAt(sheet, dot);
   if (stroke?.to === undefined || other !== undefined) return undefined;
   const { dots, remarks, content } = sheet.layout;
@@ -115,7 +121,7 @@ function movedWhole(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined
   };
 }
 
-/** A round time at which the lane has no event, and which leaves the pointer between the same two events. */
+/** A round time near `at` at which the lane has no event, and which lies between the same two events as `at`. */
 function freeSpot(sheet: Sheet, { lane, at }: Place, except?: Dot): Spot {
   const { layout, choices } = sheet;
   const { from, to } = layout.content.span;
@@ -123,13 +129,13 @@ function freeSpot(sheet: Sheet, { lane, at }: Place, except?: Dot): Spot {
   const others = layout.dots.filter((dot) => dot.event !== except?.event && (dot.lane === lane || !choices.isToScale));
   const fits = (time: TrueTime) =>
     time > from && time < to && others.every((dot) => (dot.at <= wanted ? dot.at < time : dot.at > time));
-  const times = [unitOf(sheet), 1000, 1].flatMap((unit) =>
+  const times = [gridUnit(sheet), 1000, 1].flatMap((unit) =>
     [0, 1, -1].map((by) => (Math.round(wanted / unit) + by) * unit),
   );
   return { process: present(choices.lanes[lane], 'lane'), at: times.find(fits) ?? Math.round(wanted) };
 }
 
-function unitOf({ layout: { content } }: Sheet): number {
+function gridUnit({ layout: { content } }: Sheet): number {
   return Math.max(1, Math.round((content.span.to - content.span.from) / GRID / 1000)) * 1000;
 }
 

@@ -158,7 +158,7 @@ export function Flight({ element, layer }: ElementProps<DrawnFlight>) {
   );
 }
 
-/** The arrow of a message on its way, which grows between two renders. */
+/** The arrow of a message in flight. It is animated between renders. */
 export function MovingArrow({ element, layer }: ElementProps<DrawnFocus>) {
   const { message, arrow, unit } = element;
   const ref = useMotion<SVGGElement>(layer.playhead, (group, at) => {

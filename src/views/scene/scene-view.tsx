@@ -38,7 +38,7 @@ const FaultDragLayer = lazy(async () => (await import('./fault-drag-layer.tsx'))
 export interface SceneViewProps extends StageActions {
   readonly simulation: Simulation;
   readonly world: World;
-  /** The id of one of the protocol's further scenes. */
+  /** The id of one of the protocol's additional scenes. Defaults to the main scene. */
   readonly figure?: string | undefined;
   readonly formOf: FormOf;
   /** undefined: nothing is drawn yet. */
@@ -79,7 +79,7 @@ export interface SceneViewProps extends StageActions {
   readonly annotate?: (picture: Picture) => Picture;
 }
 
-/** Below this nothing can be read, px. */
+/** The scene is not drawn if its width or height is below this, px. */
 const MIN_SIZE = 60;
 
 export function SceneView(props: SceneViewProps) {
@@ -213,7 +213,7 @@ interface ElementsProps {
 /** From back to front. */
 function Elements({ input, picture, layer, crossed }: ElementsProps) {
   const { frame, scale, cards, links, flights, focus } = picture;
-  const keyed = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
+  const messageKeyOf = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
   return (
     <g transform={`scale(${scale}) translate(${-frame.x} ${-frame.y})`} strokeLinecap="round" strokeLinejoin="round">
       <g>{drawn(picture.ground)}</g>
@@ -225,21 +225,21 @@ function Elements({ input, picture, layer, crossed }: ElementsProps) {
         {drawn([...picture.pointers, ...focus.flatMap(({ arrow, progress }) => (progress === undefined ? arrow : []))])}
       </g>
       {flights.map(
-        (element) => element.arrow.length > 0 && <FlightArrow key={keyed(element)} element={element} layer={layer} />,
+        (element) => element.arrow.length > 0 && <FlightArrow key={messageKeyOf(element)} element={element} layer={layer} />,
       )}
       {focus.map(
         (element) =>
-          element.progress !== undefined && <MovingArrow key={keyed(element)} element={element} layer={layer} />,
+          element.progress !== undefined && <MovingArrow key={messageKeyOf(element)} element={element} layer={layer} />,
       )}
       {cards.map((element) => (
         <Card key={element.content.id} element={element} layer={layer} />
       ))}
       {flights.map((element) => (
-        <Flight key={keyed(element)} element={element} layer={layer} />
+        <Flight key={messageKeyOf(element)} element={element} layer={layer} />
       ))}
       <g>{drawn([...links.flatMap(({ label }) => label), ...picture.labels])}</g>
       {focus.map((element) => (
-        <FocusLabel key={keyed(element) ?? `${element.from} ${element.to}`} element={element} layer={layer} />
+        <FocusLabel key={messageKeyOf(element) ?? `${element.from} ${element.to}`} element={element} layer={layer} />
       ))}
       <MarksLayer
         frame={frame}

@@ -55,7 +55,7 @@ export function useDiagram(props: TimelineProps) {
   const lineIntents = useLineIntents(intents, scenario.faults.length, undefined);
   const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
   const reached = Math.min(props.reached, until);
-  const lit = litIn(props);
+  const lit = shownSpotlight(props);
   const laidOut = { ...props, excerpt, rows, scale, laneArea };
   const [drawn, drawing] = useDrawing(laidOut);
   const stampAt = useStampAt({ ...laidOut, lit, reached, clock });
@@ -97,8 +97,11 @@ export function useDiagram(props: TimelineProps) {
   };
 }
 
-/** The moment's focus gives way to an event that the user has selected or stepped to. */
-function litIn({
+/**
+ * The spotlight to draw. There is none if the user has selected an event, or has stepped to one other than the
+ * moment's.
+ */
+function shownSpotlight({
   spotlight,
   selection,
   steppedTo = spotlight?.moment.event,
@@ -106,7 +109,7 @@ function litIn({
   return selection?.kind === 'event' || steppedTo !== spotlight?.moment.event ? undefined : spotlight;
 }
 
-/** A read-only timeline leaves some of them out. */
+/** Fills in no-ops for the callbacks that a read-only timeline omits. */
 function useIntents(given: Partial<Intents>): Intents {
   return useStable<Intents>({
     onSelect: given.onSelect ?? ignore,
@@ -122,15 +125,15 @@ function useIntents(given: Partial<Intents>): Intents {
 
 function ignore(): void {}
 
-/** So many of the last faults have their times on the axis before anything else has. */
-const MAX_DATED = 40;
+/** The times of at most this many faults, the last ones, get priority as labels on the axis. */
+const MAX_FAULT_TICKS = 40;
 
 function useTicks(
   { logicalClock }: TimelineProps['protocol'],
   { scale, duration, axis, excerpt, faults }: ReturnType<typeof useGeometry>,
 ) {
   const hasTimes = logicalClock === undefined || scale.spacing === undefined;
-  // They change only with the scale, so a drag moves none.
+  // Recompute the ticks only when the scale or the duration changes, so that they do not move during a drag.
   return useGrown(
     (before?: { readonly scale: TimeScale; readonly duration: number; readonly ticks: readonly Tick[] }) => {
       if (before?.scale === scale && before.duration === duration) return before;

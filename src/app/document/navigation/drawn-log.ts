@@ -1,4 +1,4 @@
-/** Opens the diagram of the imported log, and remembers its run, which offers the way back to the log view. */
+/** Opens an imported log as a diagram. The run's lineage is stored, so that the page can offer to return to the log. */
 import { create } from 'zustand';
 import type { LogDiagram } from '../../../media/log/log-diagram.ts';
 import { problemText } from '../../../store/in-english.ts';

@@ -25,8 +25,8 @@ export function keepAddress(): () => void {
     const { past, isDragging } = session.getState();
     // A first visit and a gallery run keep their own address until something is edited.
     const isSaved = (getOpen().savedId ?? history.state?.run) !== undefined;
-    const own = past.length === 0 && !isSaved && kindOfLink(currentHash()).kind !== 'scenario';
-    if (!own && !isDragging) writeAddress();
+    const keepsOwnAddress = past.length === 0 && !isSaved && kindOfLink(currentHash()).kind !== 'scenario';
+    if (!keepsOwnAddress && !isDragging) writeAddress();
     if (!hasNewHash()) keepPlace();
   };
   const writeSoon = () => {
@@ -38,19 +38,19 @@ export function keepAddress(): () => void {
     const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
     noteEdits(session.getState());
     if (edited && unsaved.size > 0) void keepRuns();
-    const isMoved = (['window', 'isTrueTime', 'selection', 'isPausedByUser'] as const).some(
+    const hasViewChanged = (['window', 'isTrueTime', 'selection', 'isPausedByUser'] as const).some(
       (key) => now[key] !== before[key],
     );
-    // Opening another run pauses too.
+    // Opening another run also stops playback, but does not count as a pause here.
     const isPaused = before.playing && !now.playing && now.opening === before.opening;
-    if (edited || isPaused || (isMoved && !now.playing)) writeSoon();
+    if (edited || isPaused || (hasViewChanged && !now.playing)) writeSoon();
     if (isPaused) keepPlace();
   });
-  const stopFollowing = session.playhead.subscribe(() => session.getState().playing || writeSoon());
-  const stopWatching = useUi.subscribe((now, before) => {
+  const unsubscribePlayhead = session.playhead.subscribe(() => session.getState().playing || writeSoon());
+  const unsubscribeUi = useUi.subscribe((now, before) => {
     if (now.figure !== before.figure || now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
   });
-  const stopAsking = useLinkWords.subscribe((now, before) => {
+  const unsubscribeQuestion = useLinkWords.subscribe((now, before) => {
     if (before.question !== undefined && now.question === undefined) writeSoon();
   });
   const onLeave = () => {
@@ -61,25 +61,25 @@ export function keepAddress(): () => void {
     writeWaiting();
     if (timer !== undefined || unsaved.size > 0 || (session.getState().playing && getOpen().savedId)) write();
     storeAddressChanges(hash);
-    keepView();
+    savePlaceAndUndo();
   };
-  // A phone may end a hidden page without telling it.
-  const keepView = () => {
+  // Also called when the page is hidden, because a phone may then discard it without a `pagehide` event.
+  const savePlaceAndUndo = () => {
     keepPlace();
     keepUndo();
   };
-  // The user may have made room in another tab, and come back only to close this one.
-  const onHide = () => (document.hidden ? keepView() : notSaved.getState().reason === 'full' && void saveAgain());
-  addEventListener('visibilitychange', onHide);
+  // Retry saving on return: the user may have freed storage in another tab, and come back only to close this one.
+  const onVisibilityChange = () => (document.hidden ? savePlaceAndUndo() : notSaved.getState().reason === 'full' && void saveAgain());
+  addEventListener('visibilitychange', onVisibilityChange);
   addEventListener('pagehide', onLeave);
   addEventListener('pageshow', clearAddressChanges);
   return () => {
     unsubscribe();
-    stopFollowing();
-    stopWatching();
-    stopAsking();
+    unsubscribePlayhead();
+    unsubscribeUi();
+    unsubscribeQuestion();
     clearTimeout(timer);
-    removeEventListener('visibilitychange', onHide);
+    removeEventListener('visibilitychange', onVisibilityChange);
     removeEventListener('pagehide', onLeave);
     removeEventListener('pageshow', clearAddressChanges);
   };

@@ -1,4 +1,4 @@
-/** Whether the closing slide takes the figure's place. */
+/** Decides whether the closing slide, which shows the run's result, replaces the figure. */
 
 import { create } from 'zustand';
 import { goesOn, isPastEnd } from '../../../store/live.ts';
@@ -10,13 +10,17 @@ import { useVeil } from '../session/veil.ts';
 import { useOpen } from './open.ts';
 import { usePresenting } from './presenting.ts';
 
-/** The user has asked for the figure. That holds until the playhead leaves the end. */
-const useLeft = create(() => false);
+/** True from when the user dismisses the closing slide until the playhead moves or another run opens. */
+const useIsDismissed = create(() => false);
 
-/** A lesson, a comparison and play by hand keep their pictures, and an edit is followed on the figure. */
+/**
+ * Whether the run is paused at its planned end, and is either unedited (apart from tries) or presented. Always false in
+ * a lesson, a comparison and a run that ends in play by hand. Also false right after a press in a presentation, so that
+ * the figure shows its effect.
+ */
 function isAtResult(state: SessionNow, isPresented: boolean): boolean {
   const { simulation, cursor, playing, pausesAtEnd, isDragging, lastEdit, past } = state;
-  // After a reload, only the steps of Undo show that the user has been playing.
+  // After a reload, only the undo history shows that the user has made edits other than tries.
   const isUntouched = pausesAtEnd && past.every(({ tried }) => tried !== undefined);
   const isPrepared = isUntouched || (isPresented && lastEdit?.pressedAt !== cursor);
   return (
@@ -27,21 +31,21 @@ function isAtResult(state: SessionNow, isPresented: boolean): boolean {
 export function useIsClosing(): boolean {
   const isPresented = useOpen((state) => state.isPresenting);
   const hasPen = usePresenting((state) => state.pen);
-  const isThere = useWithPlayhead((state) => isAtResult(state, isPresented));
-  // The picture shows an open rule's comparison.
-  const isFree = useUi(({ shownPane, openRule }) => shownPane === 'stage' && openRule === undefined);
-  const hasLeft = useLeft();
-  return useVeil() === undefined && isThere && isFree && !hasLeft && !hasPen;
+  const isAtEndOfRun = useWithPlayhead((state) => isAtResult(state, isPresented));
+  // While a rule is open, the figure must stay visible, because it shows the values that the rule compares.
+  const isFigureAvailable = useUi(({ shownPane, openRule }) => shownPane === 'stage' && openRule === undefined);
+  const isDismissed = useIsDismissed();
+  return useVeil() === undefined && isAtEndOfRun && isFigureAvailable && !isDismissed && !hasPen;
 }
 
 export function leaveClosing(): void {
-  if (useLeft.getState()) return;
-  useLeft.setState(true, true);
+  if (useIsDismissed.getState()) return;
+  useIsDismissed.setState(true, true);
   const { cursor, opening } = session.getState();
   const stop = session.subscribeWithPlayhead(() => {
     const now = session.getState();
     if (now.cursor === cursor && now.opening === opening) return;
     stop();
-    useLeft.setState(false, true);
+    useIsDismissed.setState(false, true);
   });
 }

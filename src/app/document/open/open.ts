@@ -1,4 +1,7 @@
-/** What is open, as one value. Only the transitions in this file change it (docs/dev/adr/page-state.md). */
+/**
+ * The store of what is open: page, lesson, presentation and so on. Only the functions in this file change it
+ * (docs/dev/adr/page-state.md).
+ */
 import { createStore } from 'zustand/vanilla';
 import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -23,22 +26,25 @@ interface Open {
   readonly page: Page;
   /** The page's address. undefined: another history entry is being opened. */
   readonly hash: string | undefined;
-  /** The address that opens this page afresh. It differs from `hash` while that is the link of the reader's edits. */
+  /** The address that opens this page without edits. It differs from `hash` once that holds the user's edited run. */
   readonly ownAddress: string;
   /** The page whose links led here, such as a course. */
   readonly origin?: Crumb | undefined;
-  /** The workbench as it was shown last. Its run stays in the session on other pages. undefined: no run was opened. */
+  /**
+   * The workbench's last page and address. Its run stays in the session while other pages are shown. undefined: no run
+   * has been opened yet.
+   */
   readonly workbench?: { readonly page: WorkbenchPage; readonly hash: string };
-  /** The record of the session's run in *Your runs*, from its first edit on. */
+  /** The id under which the session's run is saved in *Your runs*. It is set at the first edit. */
   readonly savedId?: string | undefined;
   /** The lesson that is being read on the workbench. */
   readonly lesson?: OpenLesson | undefined;
   /** The lesson editor is open. It stays while its author looks for runs on other pages. */
   readonly isWriting: boolean;
   readonly isPresenting: boolean;
-  /** The run that another page plays, such as a topic's or a recording. */
+  /** The run of a page other than the workbench, such as a topic's run or a recording. */
   readonly pageRun?: PageRun | undefined;
-  /** The workbench's state meanwhile. */
+  /** The workbench's state, stored here while the session shows `pageRun`. */
   readonly setAside?: SetAside | undefined;
 }
 
@@ -50,12 +56,12 @@ interface SetAside extends SessionAside {
 export interface PageRun extends Subject {
   readonly figure: string | undefined;
   readonly pane?: Pane;
-  /** The gallery run that it is, for its things to try. */
+  /** The gallery run that this run comes from. It supplies the list *Things to try*. */
   readonly gallery?: GalleryRun;
   readonly at: TrueTime;
-  /** The width of the timeline. */
+  /** The length of time that the timeline shows at first. */
   readonly shows: Micros | undefined;
-  /** On a page with several runs, the address that opens it with this one. */
+  /** On a page with several runs, the address that opens the page with this run selected. */
   readonly address?: string;
   /** A recording comes with its run computed. It has no text, so it is never saved. */
   readonly recorded?: { readonly simulation: Simulation; readonly recording: Recording };
@@ -69,11 +75,11 @@ const store = createStore<Open>(() => ({
   isPresenting: false,
 }));
 
-const tellSession = () => surround(store.getState());
-store.subscribe(tellSession);
-useUi.subscribe(tellSession);
-watchMotion(tellSession);
-tellSession();
+const updateSurroundings = () => surround(store.getState());
+store.subscribe(updateSurroundings);
+useUi.subscribe(updateSurroundings);
+watchMotion(updateSurroundings);
+updateSurroundings();
 
 export const getOpen = store.getState;
 export const subscribeToOpen = store.subscribe;
@@ -87,7 +93,7 @@ export const usePage = (): Page => useOpen(({ page }) => page);
 export const hasNewHash = (): boolean => currentHash() !== getOpen().hash;
 export const workbenchState = (): SessionNow => getOpen().setAside?.state ?? session.getState();
 
-/** Whether the page has the session's run in its player, where it can be edited. */
+/** Whether the page's player shows the session's run and lets the user edit it. */
 export function showsRun({ page, pageRun }: Open): boolean {
   return page.kind === 'workbench' || (pageRun !== undefined && pageRun.recorded === undefined);
 }
@@ -97,17 +103,17 @@ export function taskIn({ lesson: open }: Open) {
   return open?.lesson.steps[open.step]?.task;
 }
 
-/** A lesson tells the run in its own words, and asks about the picture at the playhead. */
+/** Whether a lesson is narrating the run. Its text and its questions then refer to the picture at the playhead. */
 export function useIsStory(): boolean {
   return useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
 }
 
-/** Like `session.subscribe`, but silent about the runs of other pages. */
+/** Like `session.subscribe`, but the listener is not called while the session shows another page's run. */
 export function subscribeToWorkbench(listener: (now: Session, before: Session) => void): () => void {
   return session.subscribe((now, before) => getOpen().setAside !== undefined || listener(now, before));
 }
 
-/** Shows `page` as the content of the current history entry. Lessons and presentations end with the workbench. */
+/** Shows `page` in the current history entry. Leaving the workbench ends an open lesson or presentation. */
 export function showPage(page: Page): void {
   closePageRun();
   if (page.kind !== 'workbench') {
@@ -119,10 +125,13 @@ export function showPage(page: Page): void {
   store.setState({ ...atAddress({ ...page }), origin: hasOrigin ? history.state?.origin : undefined });
 }
 
-/** Two entries can have one address, such as a page's and the workbench's with the same run. */
+/**
+ * Forgets the current address, so that the next history entry counts as new even if it has the same address. A page and
+ * the workbench have the same address when they show the same run.
+ */
 export const leaveEntry = (): void => store.setState({ hash: undefined });
 
-/** The page has rewritten its own address. */
+/** Records the current address after the page itself has rewritten it. */
 export function noteHash(): void {
   leaveUnrelatedPath();
   store.setState(atAddress(currentPage()));
@@ -148,7 +157,7 @@ export function leaveLesson(): void {
   store.setState({ lesson: undefined });
 }
 
-/** Sets the workbench's run aside, until the next navigation. */
+/** Opens a page's own run in the session. The workbench's run is set aside until the next navigation. */
 export function openPageRun(run: PageRun): void {
   const isFirst = getOpen().pageRun === undefined;
   store.setState({ pageRun: run, setAside: workbenchToKeep(), savedId: undefined });
@@ -160,14 +169,18 @@ export function openPageRun(run: PageRun): void {
 export function closePageRun(): void {
   if (getOpen().setAside === undefined) return;
   const { view, savedId, ...aside } = workbenchToKeep();
-  // While the session changes hands, neither the page nor the workbench takes that for an edit.
+  // Clear `pageRun` before the restore and `setAside` after it, so that neither the page nor the workbench mistakes the
+  // switch of runs for an edit.
   store.setState({ pageRun: undefined, savedId });
   useUi.setState({ ...view, popover: undefined });
   session.restore(aside, surroundingsOf(getOpen()));
   store.setState({ setAside: undefined });
 }
 
-/** If a page has edited the record that the workbench has open too, the workbench goes on from those edits. */
+/**
+ * The workbench state to restore later. If the page has edited the same saved run that the workbench has open, the
+ * page's edits are included.
+ */
 function workbenchToKeep(): SetAside {
   const { setAside, savedId } = getOpen();
   const { figure, pane, tab, statechartOf } = useUi.getState();

@@ -8,10 +8,10 @@ import { getOpen, setPresenting } from './open.ts';
 import { openQuestion } from './open-question.ts';
 import { usePresenting } from './presenting.ts';
 
-/** Holds the place during the reload. */
+/** Where the page's state is stored during the reload. */
 const PLACE: StoredFormat = { key: 'lightcone.place', version: 1 };
 
-/** The state that the address does not hold. `notice` is shown after the reload. */
+/** Captures the page state that the address does not contain. `notice` is shown after the reload. */
 export function place(notice?: string) {
   const { cursor, playing, isPausedByUser } = session.getState();
   const { dialog, tab, question, pane, figure, statechartOf } = useUi.getState();
@@ -34,7 +34,7 @@ export function reloadAt(here: Place): void {
   location.reload();
 }
 
-/** Restores the place after such a reload. */
+/** Restores the state that `reloadAt` stored before the reload. */
 export function restorePlace(): void {
   const stored = readStored(PLACE) as Place | undefined; // written by `reloadAt` a moment ago
   removeStored(PLACE);
@@ -43,7 +43,7 @@ export function restorePlace(): void {
   useUi.setState(ui);
   usePresenting.setState(presenting);
   setPresenting(presenting.on);
-  // Earlier releases had the question in a dialog.
+  // The state may come from an earlier release, in which 'explore' and 'goal' were dialogs.
   const dialog: string | undefined = useUi.getState().dialog;
   if (dialog === 'explore' || dialog === 'goal') openQuestion(dialog === 'goal' ? dialog : undefined);
   session.stop(cursor);

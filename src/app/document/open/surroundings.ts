@@ -1,4 +1,4 @@
-/** What the open page demands of the session. */
+/** Derives the session's `Surroundings` (lesson, presentation, open tools) from the state of the page. */
 import { shallow } from 'zustand/shallow';
 import type { Surroundings } from '../../../store/session/state.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
@@ -17,7 +17,7 @@ export function surroundingsOf({ lesson, isWriting, isPresenting }: Page): Surro
   const { isStepwise, asking, dialog, figure, tab, question } = useUi.getState();
   const isEditor = tab === 'code' || tab === 'rules';
   return {
-    // A lesson is about the run that it was written for.
+    // A lesson is written for a run of a fixed length, so the run must not continue past its end.
     keepsEnd: lesson !== undefined || isWriting,
     isPresenting,
     isStepwise,
@@ -29,7 +29,7 @@ export function surroundingsOf({ lesson, isWriting, isPresenting }: Page): Surro
   };
 }
 
-/** Tells the session, if anything has changed. */
+/** Sends the page's surroundings to the session if they have changed. */
 export function surround(page: Page): void {
   const surroundings = surroundingsOf(page);
   const state = session.getState();

@@ -16,7 +16,7 @@ session.subscribe((now, before) => {
   if (now.opening !== before.opening) unlockRun();
 });
 
-/** Another tab, or the user outside the browser, may make room at any time, and no event tells of it. */
+/** While storage is full, saving is retried at this interval, because no event reports that space has been freed. */
 const RETRY_MS = 2000;
 let retry: ReturnType<typeof setInterval> | undefined;
 
@@ -49,7 +49,7 @@ export function saveCurrentRun(): Promise<void> {
   return keepRuns();
 }
 
-/** Writes what the browser has refused, since there may be room now. */
+/** Retries the writes that the browser refused, in case storage has been freed since. */
 export async function saveAgain(): Promise<void> {
   await keepRuns();
   await recoverStashed();
@@ -72,7 +72,7 @@ async function write(): Promise<void> {
 
 async function writeOne(work: Work, edit: UnsavedRun): Promise<void> {
   const { id } = work;
-  // A closing page may have given the run an id of its own meanwhile.
+  // While we wait for the lock, the page may start closing and give the run a new id (`stashUnsaved`).
   const hasLock = (await lockRun(id)) || work.id !== id;
   const content = contentOf(work, edit);
   work.written = content.text;
@@ -81,11 +81,12 @@ async function writeOne(work: Work, edit: UnsavedRun): Promise<void> {
     hasLock ? work.revision : 0,
     work.known,
   );
-  const renamed = run.id !== work.id;
+  const hasNewId = run.id !== work.id;
   Object.assign(work, { id: run.id, revision: run.revision, known: run.text, taken: false });
-  if (renamed) await lockRun(run.id);
+  if (hasNewId) await lockRun(run.id);
   noteEdits(session.getState());
-  // Firefox prompts, which is too much for a visitor's first press on the front page or a topic.
+  // Firefox shows a permission prompt for persistent storage. Do not ask while a visitor only edits the run of the
+  // front page or of a topic, and has not renamed it.
   const page = getOpen().pageRun;
   if (page === undefined || page.scenario.title !== edit.scenario.title) void askToPersist();
 }

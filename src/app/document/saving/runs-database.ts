@@ -35,8 +35,8 @@ interface Schema extends DBSchema {
 }
 
 /**
- * Version 2 has the records of version 1. Releases that deleted the oldest runs beyond 100 ask for version 1, so their
- * tabs can no longer open the database.
+ * Version 2 has the same records as version 1. It only locks out tabs of old releases, which ask for version 1 and
+ * would delete all but the newest 100 runs.
  */
 const DATABASE_VERSION = 2;
 
@@ -53,12 +53,14 @@ function database(): Promise<IDBPDatabase<Schema>> {
   return opened;
 }
 
-/** While another tab blocks the new version, this fails at once. Waiting runs are saved as soon as that tab lets go. */
+/**
+ * Fails at once if another tab blocks the upgrade. Stashed runs are saved as soon as that tab closes its connection.
+ */
 async function openRuns(forget: () => void): Promise<IDBPDatabase<Schema>> {
   const blocked = Promise.withResolvers<never>();
   const opening = openDB<Schema>(RUNS, DATABASE_VERSION, {
     upgrade: (runs, oldVersion, _, transaction) => {
-      handled(transaction);
+      withHandledRejection(transaction);
       if (oldVersion === 0) runs.createObjectStore('runs', { keyPath: 'id' }).createIndex('edited', 'edited');
     },
     blocked: () => {
@@ -80,7 +82,7 @@ async function openRuns(forget: () => void): Promise<IDBPDatabase<Schema>> {
   return Promise.race([opening, blocked.promise]);
 }
 
-/** Moves stashed runs into the database. Those that it refuses stay, and the page warns. */
+/** Moves stashed runs into the database. If a write fails, that run stays in the stash and the page shows a warning. */
 export async function recoverStashed(): Promise<void> {
   let refusal: unknown;
   for (const run of stashedRuns()) {
@@ -94,7 +96,7 @@ export async function recoverStashed(): Promise<void> {
 }
 
 async function recover(stashed: Stashed): Promise<void> {
-  const { store, done } = await writing();
+  const { store, done } = await beginWrite();
   const saved = await store.get(stashed.id);
   // Another tab may be recovering it too, or still editing it.
   if (stashOf(stashed.id)?.text !== stashed.text) return;
@@ -109,8 +111,8 @@ async function recover(stashed: Stashed): Promise<void> {
   if (stashOf(run.id)?.text === run.text) unstash(run.id);
 }
 
-function mayReplace(saved: SavedRun, seen: number, known: string | undefined): boolean {
-  return saved.revision === seen || saved.text === known;
+function mayReplace(saved: SavedRun, baseRevision: number, baseText: string | undefined): boolean {
+  return saved.revision === baseRevision || saved.text === baseText;
 }
 
 /** Runs `read` with a timeout. An unreadable database gives an error, so that it is not mistaken for an empty one. */
@@ -118,74 +120,77 @@ export async function tryToRead<Value>(read: () => Promise<Value>): Promise<Resu
   return withTimeout(read()).then(ok, () => fail(strings.savedWorkCannotBeRead));
 }
 
-/** Newest first, with those that wait in the stash. */
+/** All saved runs, including stashed ones, newest first. */
 export async function allRuns(): Promise<readonly SavedRun[]> {
-  const saved = await withTimeout((await reading()).index('edited').getAll());
+  const saved = await withTimeout((await storeForReading()).index('edited').getAll());
   const byId = new Map([...saved, ...stashedRuns().map(withoutStash)].map((run) => [run.id, run]));
   return [...byId.values()].reverse().sort((a, b) => b.edited - a.edited);
 }
 
 export async function savedIds(): Promise<ReadonlySet<string>> {
-  const saved = await withTimeout((await reading()).getAllKeys());
+  const saved = await withTimeout((await storeForReading()).getAllKeys());
   return new Set([...saved, ...stashedRuns().map(({ id }) => id)]);
 }
 
 /** The record with this id or, without an id, the most recently edited run. */
 export async function findRun(id: string | undefined): Promise<SavedRun | undefined> {
   if (id === undefined) return latestRun(({ text }) => !isLesson(text));
-  const saved = await withTimeout((await reading()).get(id));
+  const saved = await withTimeout((await storeForReading()).get(id));
   const stashed = stashOf(id);
   return stashed === undefined ? saved : withoutStash(stashed);
 }
 
 export async function latestRun(fits = (_: SavedRun): boolean => true): Promise<SavedRun | undefined> {
-  let latest = await withTimeout((await reading()).index('edited').openCursor(null, 'prev'));
+  let latest = await withTimeout((await storeForReading()).index('edited').openCursor(null, 'prev'));
   while (latest !== null && !fits(latest.value)) latest = await latest.continue();
   const runs = [...stashedRuns().map(withoutStash).filter(fits), ...(latest === null ? [] : [latest.value])];
   return runs.sort((a, b) => b.edited - a.edited)[0];
 }
 
 /**
- * Saves content based on revision `seen` (0 for a new run), whose text was `known`. If another tab has changed or
- * deleted the record since, saves a copy.
+ * Saves `content`, an edit of the record that had `baseRevision` (0 for a new run) and `baseText`. If another tab has
+ * changed or deleted the record since, saves a copy instead.
  */
-export async function keepRun(content: Content, seen: number, known?: string): Promise<SavedRun> {
-  const { store, done } = await writing();
+export async function keepRun(content: Content, baseRevision: number, baseText?: string): Promise<SavedRun> {
+  const { store, done } = await beginWrite();
   const saved = await store.get(content.id);
-  const isOwn = saved === undefined ? seen === 0 : mayReplace(saved, seen, known);
+  const keepsId = saved === undefined ? baseRevision === 0 : mayReplace(saved, baseRevision, baseText);
   // A closing page may still write content that `recoverStashed` has already saved.
-  const isThere = saved?.text === content.text && saved.revision !== seen;
-  const run = isThere ? saved : { ...content, id: isOwn ? content.id : newId(), revision: (saved?.revision ?? 0) + 1 };
-  if (!isThere) await store.put(run);
+  const isAlreadySaved = saved?.text === content.text && saved.revision !== baseRevision;
+  const run = isAlreadySaved ? saved : { ...content, id: keepsId ? content.id : newId(), revision: (saved?.revision ?? 0) + 1 };
+  if (!isAlreadySaved) await store.put(run);
   await done;
   const stashed = stashOf(content.id)?.text;
-  if (stashed !== undefined && (stashed === known || stashed === content.text)) unstash(content.id);
+  if (stashed !== undefined && (stashed === baseText || stashed === content.text)) unstash(content.id);
   return run;
 }
 
-/** Like `keepRun`, but what the database refuses goes to the stash, and the page warns. */
-export async function keepOrStash(content: Content, seen: number, known: string | undefined): Promise<SavedRun> {
+/** Like `keepRun`, but if the write fails, the run goes to the stash and the page shows a warning. */
+export async function keepOrStash(content: Content, baseRevision: number, baseText: string | undefined): Promise<SavedRun> {
   try {
-    const run = await keepRun(content, seen, known);
+    const run = await keepRun(content, baseRevision, baseText);
     if (notSaved.getState().database !== undefined) await recoverStashed();
     return run;
   } catch (error) {
     noteRefusal('database', error);
-    return withoutStash(stash({ ...content, revision: seen, written: known }, known));
+    return withoutStash(stash({ ...content, revision: baseRevision, written: baseText }, baseText));
   }
 }
 
-/** Imports all of the runs or none, replaces no saved one, and adds none that is here already. Returns how many it added. */
+/**
+ * Imports runs in one transaction, and returns how many were added. It never overwrites a saved run, and skips a run
+ * whose text is already saved.
+ */
 export async function addRuns(runs: readonly SavedRun[]): Promise<number> {
-  const { store, done } = await writing();
-  const here = new Map([...(await store.getAll()), ...stashedRuns()].map(({ id, text }) => [id, text]));
-  const texts = new Set(here.values());
+  const { store, done } = await beginWrite();
+  const existing = new Map([...(await store.getAll()), ...stashedRuns()].map(({ id, text }) => [id, text]));
+  const texts = new Set(existing.values());
   let added = 0;
   for (const run of runs) {
     if (texts.has(run.text)) continue;
-    const id = here.has(run.id) ? newId() : run.id;
+    const id = existing.has(run.id) ? newId() : run.id;
     await store.put({ ...run, id });
-    here.set(id, run.text);
+    existing.set(id, run.text);
     texts.add(run.text);
     added += 1;
   }
@@ -195,22 +200,22 @@ export async function addRuns(runs: readonly SavedRun[]): Promise<number> {
 
 /** Only the user deletes runs. */
 export async function deleteRun(id: string): Promise<void> {
-  const { store, done } = await writing();
+  const { store, done } = await beginWrite();
   await store.delete(id);
   await done;
   unstash(id);
   keep(`${PLACE_PREFIX}${id}.v1`, null);
 }
 
-async function reading() {
+async function storeForReading() {
   const runs = await database();
   if (OLD_DRAFTS.some((key) => kept(key) !== null)) {
-    // One at a time, or two reads would both save them.
+    // Migrate one call at a time. Otherwise two concurrent reads would both save the old drafts.
     migrated = migrated.then(migrateDrafts);
     await migrated;
   }
   if (stashedRuns().length > 0) await recoverStashed();
-  return handled(runs.transaction('runs')).store;
+  return withHandledRejection(runs.transaction('runs')).store;
 }
 
 /** The first release stored drafts as links in localStorage. Each is removed only once it is saved. */
@@ -230,15 +235,18 @@ async function migrateDrafts(): Promise<void> {
 }
 
 /** With strict durability, the transaction completes only when the data is on disk. */
-async function writing() {
-  const transaction = handled((await database()).transaction('runs', 'readwrite', { durability: 'strict' }));
+async function beginWrite() {
+  const transaction = withHandledRejection((await database()).transaction('runs', 'readwrite', { durability: 'strict' }));
   // A frozen tab may block the transaction. Probe it first, so that nothing is written after a timeout.
   await withTimeout(transaction.store.count());
   return transaction;
 }
 
-/** A failed request rejects `done` too, but its caller has the error already and never awaits that. */
-function handled<Transaction extends { readonly done: Promise<void> }>(transaction: Transaction): Transaction {
+/**
+ * Prevents an unhandled rejection. A failed request also rejects `done`, but its caller has already received the error
+ * and never awaits `done`.
+ */
+function withHandledRejection<Transaction extends { readonly done: Promise<void> }>(transaction: Transaction): Transaction {
   transaction.done.catch(() => {});
   return transaction;
 }

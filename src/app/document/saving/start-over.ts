@@ -6,10 +6,10 @@ import { session } from '../session/session.ts';
 import { workOf } from './edited.ts';
 
 /**
- * Returns to `original`, with the marks and labels that were chosen since. The edits stay in their record. `own`: the lineage of
- * the original, if the edits went to a copy.
+ * Returns to `original`, but keeps the current marks and labels. The edited run stays saved in its own record. Pass
+ * `originalLineage` if the edits went to a copy; otherwise a new lineage starts.
  */
-export function startOver(original: Simulation, own?: Lineage): void {
+export function startOver(original: Simulation, originalLineage?: Lineage): void {
   const { marks, labels } = session.getState().simulation.scenario;
   const restored =
     marks === original.scenario.marks && labels === original.scenario.labels
@@ -19,7 +19,7 @@ export function startOver(original: Simulation, own?: Lineage): void {
           ...(marks && { marks }),
           ...(labels && { labels }),
         })[0];
-  const lineage = own ?? newLineage();
-  if (restored === original && own === undefined) workOf(lineage).scenario = original.scenario;
+  const lineage = originalLineage ?? newLineage();
+  if (restored === original && originalLineage === undefined) workOf(lineage).scenario = original.scenario;
   session.revise(restored, undoMyChanges, { lineage, isReplaced: true });
 }

@@ -1,4 +1,4 @@
-/** When and where a press takes effect. */
+/** Applies an edit that the user makes by pressing something, and decides at what time it takes effect. */
 
 import { holdAt, lastMoveAt, STEP } from '../../../core/hand/play.ts';
 import { withRoomForMove } from '../../../core/hand/room-for-moves.ts';
@@ -16,8 +16,8 @@ export function now(): TrueTime {
 }
 
 /**
- * Sends the session a press that takes effect at `at`. If that is `now()`, the playhead advances to it so that the effect
- * is visible. While the run is held, such a press becomes the next move.
+ * Applies an edit that takes effect at `at`. If that is `now()`, the playhead advances to it so that the effect is
+ * visible. While the run is held, such an edit becomes the next move.
  */
 export function editAt(at: TrueTime, edit: Edit, label: string, options: EditOptions = {}): void {
   const last = at - STEP;

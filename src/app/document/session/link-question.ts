@@ -1,32 +1,32 @@
-/** The question of the link that opened the run, and the one that is typed for a new link. */
+/** A link can carry a question. This stores the question of the opened link, and the one typed for a new link. */
 import { create } from 'zustand';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { session, useSession } from './session.ts';
 
-interface Words {
+interface LinkQuestions {
   readonly question?: string | undefined;
-  /** In Share. It takes the place of `question` there. */
+  /** The text typed in the Share dialog. In the new link it replaces `question`. */
   readonly typed?: string;
 }
 
-/** They belong to one `opening` of the session, so another run has none. */
-export const useLinkWords = create<Words & { readonly opening?: number }>(() => ({}));
+/** The questions are valid only for the session's `opening` stored with them, so opening another run drops them. */
+export const useLinkWords = create<LinkQuestions & { readonly opening?: number }>(() => ({}));
 
-export function useLinkQuestion(): Words {
-  const words = useLinkWords();
-  return useSession(({ opening }) => opening === words.opening) ? words : {};
+export function useLinkQuestion(): LinkQuestions {
+  const questions = useLinkWords();
+  return useSession(({ opening }) => opening === questions.opening) ? questions : {};
 }
 
-function currentWords(): Words {
-  const words = useLinkWords.getState();
-  return words.opening === session.getState().opening ? words : {};
+function currentQuestions(): LinkQuestions {
+  const questions = useLinkWords.getState();
+  return questions.opening === session.getState().opening ? questions : {};
 }
 
-function change(words: Words): void {
-  useLinkWords.setState({ ...currentWords(), ...words, opening: session.getState().opening }, true);
+function change(questions: LinkQuestions): void {
+  useLinkWords.setState({ ...currentQuestions(), ...questions, opening: session.getState().opening }, true);
 }
 
-/** The question stays until the user closes it. Until they edit or play on, the rest of the run is hidden. */
+/** Shows a link's question until the user closes it. The rest of the run is hidden until they edit or play on. */
 export function askLinkQuestion({ at, question, asked }: LinkView): void {
   change({ question: question ?? asked });
   if (at === undefined || question === undefined) return;
@@ -37,14 +37,17 @@ export function askLinkQuestion({ at, question, asked }: LinkView): void {
 export const closeLinkQuestion = (): void => change({ question: undefined });
 export const typeQuestion = (typed: string): void => change({ typed });
 
-/** The address keeps an open question open, so that a reload gives nothing away. */
+/**
+ * The question's parameters for the address: `question` while the rest of the run is hidden, so that a reload does not
+ * reveal the answer, and `asked` afterwards.
+ */
 export function questionPairs(): LinkView {
-  const { question } = currentWords();
+  const { question } = currentQuestions();
   if (question === undefined) return {};
   return session.getState().isAsked ? { question } : { asked: question };
 }
 
-/** The question of a link that Share makes. */
+/** The question's parameters for a link made in the Share dialog. */
 export function useSharedQuestion(): LinkView {
   const { question, typed } = useLinkQuestion();
   return typed === undefined || typed === question ? questionPairs() : { question: typed };

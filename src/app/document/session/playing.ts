@@ -20,7 +20,10 @@ export function watchMotion(onChange: () => void): void {
   globalThis.matchMedia?.(REDUCED_MOTION).addEventListener('change', onChange);
 }
 
-/** Plays the run that was just opened. With reduced motion it shows the key moment, in a timeline `shows` wide. */
+/**
+ * Plays the run that was just opened. With reduced motion it goes to the key moment instead. `shows` is the length of
+ * time that the timeline then shows.
+ */
 export function startRun(shows?: Micros, pausesAtEnd = true): void {
   session.start({ readMs: staticPageAge(), pausesAtEnd });
   if (!allowsMotion()) goToKeyMoment(shows);

@@ -28,7 +28,10 @@ const snapshots = createSnapshots(withPlayhead, (state) => {
   };
 });
 
-/** While a timeline is on the page, it alone follows each move of a dragged fault. Otherwise the figure does. */
+/**
+ * Registers a visible timeline. While there is one, only the timeline is redrawn on every move of a dragged fault.
+ * Without one, the figure is.
+ */
 export function useShownTimeline(): void {
   useEffect(() => {
     shownTimelines += 1;
@@ -47,7 +50,7 @@ export function useWithPlayhead<Value>(select: (state: SessionNow) => Value): Va
   return useSelected(withPlayhead, select);
 }
 
-/** The scenario without a drag that is still going on, and without the time that watching has added. */
+/** The scenario of the planned run. It ignores a drag in progress, and time added by playing past the end. */
 export function useScenario(): Scenario {
   return useSession((state) => plannedRun(state).scenario);
 }
@@ -57,12 +60,12 @@ export function useHasHold(): boolean {
   return useSession(({ simulation }) => simulation.scenario.faults.some(({ kind }) => kind === 'hold'));
 }
 
-/** Whether the playhead is in that part. */
+/** Whether the playhead is in a part of the run that is played by hand. */
 export function useIsHeld(): boolean {
   return useSession((state) => state.isHeld);
 }
 
-/** For marks that move in every frame. */
+/** The unthrottled playhead, for elements that move in every frame. */
 export const playhead = playheadUpTo(() => Number.POSITIVE_INFINITY);
 
 /** The playhead, limited to the computed part of the run. */
@@ -72,18 +75,20 @@ export function playheadUpTo(end: () => TrueTime) {
   return { now: (): TrueTime => Math.min(session.getState().cursor, end()), subscribe: session.playhead.subscribe };
 }
 
-/** The run as it is drawn: throttled while it plays or grows, or a fault is dragged. */
+/** The run to draw. Updates are throttled during playback, while the run is being computed, and during a drag. */
 export function useSimulation(): Simulation {
   return useSelected(snapshots, ({ simulation }) => simulation);
 }
 
-/** The same, but not throttled during a drag: for the view in which the user drags. */
+/** Like `useSimulation`, but not throttled during a drag. For the view in which the user drags. */
 export function useLiveSimulation(): Simulation {
   const shown = useSimulation();
   return useSelected(shownMove, (run) => run) ?? shown;
 }
 
-/** The playhead of the same snapshot. With `moving` false it is 0, and causes no renders. */
+/**
+ * The playhead's time, throttled together with `useSimulation`. If `moving` is false, it is 0 and causes no renders.
+ */
 export function useCursor(moving = true): number {
   return useSelected(snapshots, ({ cursor }) => (moving ? cursor : 0));
 }

@@ -1,9 +1,15 @@
-/** How components follow a store. A press is painted before the rest of the page follows it (docs/dev/adr/responsiveness.md). */
+/**
+ * The hook with which components subscribe to a store. After a press, the components that show its effect render first,
+ * and the others wait until that frame is painted (docs/dev/adr/responsiveness.md).
+ */
 
 import { createContext, use, useCallback, useSyncExternalStore } from 'react';
 import { session } from './the-session.ts';
 
-/** True in the parts that show a press in its own frame: the picture, its sentence, the history and the pressed menu. */
+/**
+ * True in components that render immediately after a press: the picture, its sentence, the history and the menu that
+ * was pressed.
+ */
 export const ShowsPress = createContext(false);
 
 interface Source<State> {
@@ -15,19 +21,19 @@ interface Source<State> {
 export function useSelected<State, Value>(store: Source<State>, select: (state: State) => Value): Value {
   const showsPress = use(ShowsPress);
   const subscribe = useCallback(
-    (follow: () => void) => (showsPress ? store.subscribe(follow) : followOncePainted(store, follow)),
+    (onChange: () => void) => (showsPress ? store.subscribe(onChange) : subscribeAfterPaint(store, onChange)),
     [store, showsPress],
   );
   const read = () => select(store.getState());
   return useSyncExternalStore(subscribe, read, read);
 }
 
-function followOncePainted(store: Source<unknown>, follow: () => void): () => void {
-  const stopFollowing = store.subscribe(() => session.getState().awaitsPaint || follow());
-  if (store === session) return stopFollowing;
-  const stopWaiting = session.subscribe((now, before) => before.awaitsPaint && !now.awaitsPaint && follow());
+function subscribeAfterPaint(store: Source<unknown>, onChange: () => void): () => void {
+  const unsubscribeStore = store.subscribe(() => session.getState().awaitsPaint || onChange());
+  if (store === session) return unsubscribeStore;
+  const unsubscribePaint = session.subscribe((now, before) => before.awaitsPaint && !now.awaitsPaint && onChange());
   return () => {
-    stopFollowing();
-    stopWaiting();
+    unsubscribeStore();
+    unsubscribePaint();
   };
 }

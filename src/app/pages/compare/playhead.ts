@@ -1,8 +1,8 @@
-/** The playhead for marks that move with every frame. */
+/** Makes a playhead from a store, for elements that move in every frame. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 
-/** `end` limits it, because a run may be shorter, or computed less far. */
+/** The time never exceeds `end`, because one of the compared runs may be shorter, or not yet computed that far. */
 export function playheadOf<State extends { readonly cursor: TrueTime }>(
   store: Pick<StoreApi<State>, 'getState' | 'subscribe'>,
   end: (state: State) => TrueTime = () => Number.POSITIVE_INFINITY,

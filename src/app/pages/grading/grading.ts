@@ -21,7 +21,10 @@ import { type Grader, startGrader } from '../../tools/exercises/grader.ts';
 
 const MAX_ANSWERS = 1_000;
 
-/** What the grades are computed from. Each tab has its own, because two may grade different exercises. */
+/**
+ * Identifies the draft that stores the exercise and the answers. Each tab has its own draft, because two tabs may grade
+ * different exercises.
+ */
 const INPUTS = { kind: 'grading', subject: '' } as const;
 const inputsSchema = v.object({
   exerciseText: v.optional(v.string()),
@@ -65,7 +68,7 @@ grading.subscribe(({ exerciseText, handedIn }, before) => {
 const job = createJob({});
 job.subscribe(({ status, error }) => status === 'failed' && grading.setState({ note: error }));
 
-/** Shows another table. The one before stays a draft. */
+/** Switches to the exercise and answers of another draft. The previous ones stay stored as a draft. */
 export function showDraft(draft: Draft): void {
   job.stop();
   holdDraft(draft);
@@ -149,13 +152,13 @@ async function gradeAll(): Promise<void> {
       const { handedIn, rows } = grading.getState();
       const next = handedIn[rows.length];
       if (next === undefined) return;
-      const row = await graded(exercise.value, next, grader);
+      const row = await gradeAnswer(exercise.value, next, grader);
       if (!signal.aborted) grading.setState({ rows: [...rows, row] });
     }
   });
 }
 
-async function graded(exercise: Exercise, { name, text, problem }: HandedIn, grader: Grader): Promise<Row> {
+async function gradeAnswer(exercise: Exercise, { name, text, problem }: HandedIn, grader: Grader): Promise<Row> {
   const warnings: string[] = [];
   const answer =
     problem === undefined

@@ -1,4 +1,4 @@
-/** The header above a run: where it is, and the actions on the whole run. */
+/** The header above a run: the breadcrumbs, and the actions on the whole run. */
 
 import { Presentation, Redo2, Share2, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
@@ -27,7 +27,7 @@ export function RunHeader({ children }: { readonly children?: ReactNode }) {
   const isOpen = useOpen(showsRun);
   const undo = useSession((state) => state.past.at(-1)?.label);
   const redo = useSession((state) => state.future.at(-1)?.label);
-  const step = (name: string, edit: string | undefined, Icon: typeof Undo2, onClick: () => void) => (
+  const historyButton = (name: string, edit: string | undefined, Icon: typeof Undo2, onClick: () => void) => (
     <IconButton
       {...{ Icon, name, onClick }}
       size={17}
@@ -41,8 +41,8 @@ export function RunHeader({ children }: { readonly children?: ReactNode }) {
         <>
           {(undo ?? redo) !== undefined && (
             <>
-              {step(strings.undo, undo, Undo2, session.undo)}
-              {step(strings.redo, redo, Redo2, session.redo)}
+              {historyButton(strings.undo, undo, Undo2, session.undo)}
+              {historyButton(strings.redo, redo, Redo2, session.redo)}
             </>
           )}
           <LabelledMenu label={toolsMenu} Menu={Tools} />
@@ -70,8 +70,8 @@ export function RunTitle() {
 
 function Title({ title }: { readonly title: string }) {
   const [text, setText] = useState(title);
-  const settle = () => text !== title && editTitle(session, text, rename);
-  useSaveOnLeave(settle);
+  const saveTitle = () => text !== title && editTitle(session, text, rename);
+  useSaveOnLeave(saveTitle);
   const listed = listedTitle(
     useSession(({ simulation }) => simulation.scenario),
     useSession(({ simulation }) => simulation.protocol),
@@ -84,7 +84,7 @@ function Title({ title }: { readonly title: string }) {
       title={text === '' ? undefined : text}
       value={text}
       onChange={(event) => setText(event.target.value)}
-      onBlur={settle}
+      onBlur={saveTitle}
       onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
     />
   );

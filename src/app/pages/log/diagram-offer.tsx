@@ -1,4 +1,6 @@
-/** On the page of a log with clocks: a button that opens the shown execution as a diagram, or why there is none. */
+/**
+ * For a log with clocks: a button that opens the shown execution as a diagram, or the reason why it cannot be drawn.
+ */
 import { Suspense, use, useMemo } from 'react';
 import * as strings from '#strings/log-diagram.ts';
 import { logDiagram } from '../../../media/log/log-diagram.ts';

@@ -13,7 +13,7 @@ import { importLog, problemsText } from './import-log.ts';
 import { rememberedHints } from './remembered-hints.ts';
 
 interface Reading {
-  /** From 0 to 1. */
+  /** The progress, from 0 to 1. */
   readonly share: number;
   readonly problem?: { readonly text: string; readonly hasClocks: boolean };
 }
@@ -22,7 +22,7 @@ export function useReading() {
   const [{ status, share, problem }, job] = useJob<Reading>({ share: 0 });
   const read = (chosen: readonly File[], asked: LogReading) =>
     job.start(async (signal, report) => {
-      // A folder may be all that tells two processes' files apart.
+      // Use the path as the name, because the files of two processes may differ only in their folder.
       const files = chosen.map((file) => (file.webkitRelativePath ? new File([file], file.webkitRelativePath) : file));
       const request = { ...asked, files, remembered: rememberedHints() };
       const answer = await importLog(request, signal, (share) => report({ share }));

@@ -1,4 +1,4 @@
-/** The page of one topic: its idea beside a run that plays. The rest is loaded after the picture. */
+/** The page of one topic: its main idea beside a playing run. The rest of the page loads once the picture is drawn. */
 
 import { useMemo } from 'react';
 import * as strings from '#strings/gallery.ts';
@@ -107,7 +107,7 @@ function Topic({ topic, part, at, above }: TopicProps) {
 async function loadRun({ id, scene }: TopicHead): Promise<PageRun> {
   await load(id);
   const { run, scenario, protocol } = present(openGalleryRun(id, scene), `the run of ${id}`);
-  // Otherwise the column and the rest of the page would overtake the figure.
+  // Without this, the column and the rest of the page would appear before the figure.
   await preloadScene(begin(scenario, protocol), run.view);
   return { scenario, protocol, gallery: run, figure: run.view, at: 0, shows: run.shows };
 }

@@ -9,8 +9,8 @@ import { originOf } from '../../../story/origin.ts';
 const MAX_LINES = 6;
 
 /**
- * The lines of the scenario that its gallery run lacks, or else those that were deleted. Empty for any other run.
- * A name, or more time, is no edit.
+ * The lines that were added to the gallery run or, if there are none, the deleted lines. Empty unless the scenario is
+ * an edited gallery run. Changes to the title and the duration are ignored.
  */
 export function editsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
   const { original, isEdited } = originOf({ scenario, protocol });

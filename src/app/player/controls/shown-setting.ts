@@ -23,26 +23,26 @@ export function shownSetting(run: Subject, setting: Setting): ShownSetting | und
   const { processes, clients } = run.scenario;
   const process = 'process' in setting ? setting.process : undefined;
   if (process !== undefined && ![...processes, ...clients].includes(process)) return undefined;
-  const shown = byKind(run, setting);
-  // Processes with names of their own are not counted.
+  const shown = settingByKind(run, setting);
+  // Hide a count slider that finds no process to count, as when the processes have custom ids.
   if ('count' in setting && shown.kind === 'slider' && shown.value === 0 && setting.range.from > 0) return undefined;
   return { ...shown, title: withNames(run, shown.title) };
 }
 
-function byKind(run: Subject, setting: Setting): ShownSetting {
-  if ('option' in setting) return ofOption(run, setting);
+function settingByKind(run: Subject, setting: Setting): ShownSetting {
+  if ('option' in setting) return optionSetting(run, setting);
   if ('count' in setting) return countSlider(run, setting);
   if ('network' in setting) return networkSlider(run, setting);
   if ('clock' in setting) return clockSlider(run, setting);
   const { title } = setting;
-  if ('choices' in setting) return { kind: 'menu', title, ...ofChoices(run, setting.choices) };
+  if ('choices' in setting) return { kind: 'menu', title, ...choicesSetting(run, setting.choices) };
   if ('flaw' in setting) {
     const hint = run.protocol.flaws.find(({ id }) => id === setting.flaw)?.rule ?? '';
     return {
       kind: 'switch',
       title,
       hint,
-      ...ofChoices(run, [{ title: strings.off, flaws: [setting.flaw] }, { title: strings.on }]),
+      ...choicesSetting(run, [{ title: strings.off, flaws: [setting.flaw] }, { title: strings.on }]),
     };
   }
   const paths = Object.keys(setting.runs);
@@ -54,7 +54,7 @@ function byKind(run: Subject, setting: Setting): ShownSetting {
   return { kind: 'runs', title, choices: Object.values(setting.runs), value: paths.indexOf(setting.current), set };
 }
 
-function ofOption({ protocol, scenario }: Subject, setting: OptionSetting): ShownSetting {
+function optionSetting({ protocol, scenario }: Subject, setting: OptionSetting): ShownSetting {
   const option = optionNamed(protocol, setting.option);
   const { process, title = option.title, labels, range = option.dial } = setting;
   const common = inheritedValue(option, protocol, scenario, process);
@@ -112,7 +112,7 @@ function ofOption({ protocol, scenario }: Subject, setting: OptionSetting): Show
   };
 }
 
-function ofChoices(
+function choicesSetting(
   { protocol, scenario }: Subject,
   choices: readonly SettingChoice[],
 ): Pick<Choices, 'choices' | 'value' | 'set'> {
@@ -147,7 +147,7 @@ function ofChoices(
   };
 }
 
-/** A liar that stays keeps its line. */
+/** Makes the `corrupt` faults match `liars`. A fault that already matches keeps its position in the list. */
 function withLiars(faults: readonly Fault[], liars: Required<SettingChoice>['liars']): readonly Fault[] {
   const lies = Object.entries(liars).map(
     ([process, behaviour]): Fault => ({ kind: 'corrupt', at: 0, process, behaviour }),
@@ -156,7 +156,7 @@ function withLiars(faults: readonly Fault[], liars: Required<SettingChoice>['lia
   return [...kept, ...lies.filter((lie) => !kept.some((fault) => isSame(lie, fault)))];
 }
 
-/** The values of single processes give way, so that the shown value is the one in force. */
+/** Sets an option for all processes, and removes per-process values so that the shown value applies everywhere. */
 function setForAll({ id, fallback }: OptionDefinition, value: OptionValue): Edit {
   return (scenario) =>
     Object.keys(scenario.processOptions).reduce(

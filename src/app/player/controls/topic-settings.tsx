@@ -1,4 +1,4 @@
-/** The main settings of the run's topic. The page knows no protocol: each declares its own. */
+/** The main settings of the run's topic. Each protocol declares its own, so nothing here is specific to one. */
 import * as strings from '#strings/topic-controls.ts';
 import type { Setting } from '../../../core/sim/protocol/controls.ts';
 import { classes } from '../../../views/ui/classes.ts';
@@ -22,7 +22,7 @@ export function TopicSettings({ className, only = () => true }: TopicSettingsPro
   return (
     <fieldset className={classes(styles.settings, className)} aria-label={strings.settings}>
       {settings.map((setting, place) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a setting is its place
+        // biome-ignore lint/suspicious/noArrayIndexKey: settings are identified by position
         <SettingRow key={place} setting={setting} />
       ))}
     </fieldset>

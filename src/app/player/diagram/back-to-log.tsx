@@ -1,4 +1,4 @@
-/** Under the diagram of the imported log: the way to its log view. */
+/** The button below the diagram of an imported log that returns to the log view. */
 import * as strings from '#strings/log-diagram.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { useDrawnLog } from '../../document/navigation/drawn-log.ts';

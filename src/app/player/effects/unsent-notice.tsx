@@ -19,7 +19,7 @@ import styles from './effects.module.css';
 
 interface UnsentNoticeProps {
   readonly unsent: readonly Unsent[];
-  /** It takes the place of the history's latest rows. */
+  /** The compact form, shown in place of the history's latest rows. */
   readonly isBrief?: boolean;
 }
 
@@ -45,7 +45,9 @@ export function UnsentNotice({ unsent, isBrief = false }: UnsentNoticeProps) {
   );
 }
 
-/** The time that a request had before an edit took its event away. */
+/**
+ * For a request whose condition is no longer met: the time at which it was due before the edit, from the undo history.
+ */
 function formerTime({ past, simulation }: Session, { request }: Unsent): TrueTime | undefined {
   if (dueOf(request) !== undefined) return undefined;
   const lines = past.flatMap(({ scenario }) => scenario.workload.filter((one) => isSameLine(one, request)));

@@ -39,7 +39,7 @@ import { PressHint } from './press-hint.tsx';
 export interface PlayerProps extends StripProps {
   /** False: no fault track. */
   readonly hasFaults?: boolean | undefined;
-  /** The bar of tools. By default it comes with the fault track. */
+  /** Whether to show the tool bar. Defaults to `hasFaults`. */
   readonly hasTools?: boolean | undefined;
   readonly className?: string | undefined;
   /** Makes the player the page's main element. */
@@ -48,11 +48,14 @@ export interface PlayerProps extends StripProps {
   readonly isOpen?: boolean | undefined;
   /** The column left of the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
   readonly aside?: ReactNode;
-  /** That column is a lesson's text: a phone shows it whole below the strip, and the answer is below the picture. */
+  /**
+   * `aside` holds a lesson's text. A phone shows all of it below the strip. The latest rows of the history appear below
+   * the picture.
+   */
   readonly isReading?: boolean | undefined;
-  /** Between that column and the picture. */
+  /** Shown between `aside` and the picture. */
   readonly divider?: ReactNode;
-  /** What the player scrolls to, below its first screen. */
+  /** Content below the player's first screen, reached by scrolling. */
   readonly after?: ReactNode;
   /** If omitted, the user chooses the view. */
   readonly view?: FixedView | undefined;
@@ -62,13 +65,13 @@ export interface PlayerProps extends StripProps {
   readonly pictureScale?: number | undefined;
   /** A band above the sentence. */
   readonly above?: ReactNode;
-  /** On a slide: a column left of the picture, below the sentence. It has the history. */
+  /** In a presentation: a column left of the picture and below the sentence, which contains the history. */
   readonly beside?: ReactNode;
   /** A panel under the picture. */
   readonly below?: ReactNode;
   /** Shown instead of the moment's sentence; false: none. */
   readonly sentence?: ReactNode;
-  /** Buttons below the choice of the view. */
+  /** Buttons below the view switch. */
   readonly tools?: ReactNode;
 }
 
@@ -133,13 +136,13 @@ function Parts(props: PartsProps) {
   const hasSwitch = props.view === undefined && !isSlide;
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
-  const told = useSentence(sentence, view);
-  const words = picture ? told : view.hasDiagram && hasSwitch ? <DiagramBar /> : headingOf(view, told);
-  const isMany = view.chosenMap !== undefined || view.hasPlot;
+  const shownSentence = useSentence(sentence, view);
+  const heading = picture ? shownSentence : view.hasDiagram && hasSwitch ? <DiagramBar /> : headingOf(view, shownSentence);
+  const showsManyRuns = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || (width > 0 && <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />);
   const isEditable = useSession(({ recording }) => recording?.readOnly === undefined) && hasTools;
-  // A presented run has its history behind a key.
+  // In a presentation the history is hidden until the presenter opens it with a key.
   const hasRows = props.isReading === true || (isSlide ? onStep !== undefined : !hasAside);
   return (
     <>
@@ -151,7 +154,7 @@ function Parts(props: PartsProps) {
       >
         {props.above}
         <div className={styles.head}>
-          <ShowsPress value>{words && path === undefined && <Head>{words}</Head>}</ShowsPress>
+          <ShowsPress value>{heading && path === undefined && <Head>{heading}</Head>}</ShowsPress>
           {(!isSlide || tools) && (
             <div className={styles.views} data-has-switch={hasSwitch}>
               {hasSwitch && !path && <ViewSwitch {...view} />}
@@ -160,17 +163,17 @@ function Parts(props: PartsProps) {
             </div>
           )}
         </div>
-        <WayBack />
+        <BackToPlotButton />
         <div className={styles.beside}>
           {props.beside}
           <div className={styles.picture} data-figure>
-            <Scaled scale={isMany ? undefined : pictureScale}>{drawn}</Scaled>
+            <Scaled scale={showsManyRuns ? undefined : pictureScale}>{drawn}</Scaled>
             <Marks {...view} />
           </div>
         </div>
-        <FailureBoundary what={strings.playback}>{!props.picture && !isMany && <FlawBand />}</FailureBoundary>
+        <FailureBoundary what={strings.playback}>{!props.picture && !showsManyRuns && <FlawBand />}</FailureBoundary>
         {view.hasDiagram && !picture && !isSlide && <BelowDiagram />}
-        <DragAnswer />
+        <DragOutcome />
         {hasRows && <LatestRows />}
         {props.below}
       </section>
@@ -185,7 +188,7 @@ function Parts(props: PartsProps) {
           isBrief={isSlide && onStep === undefined && !props.beside}
           Faults={hasFaults ? StripFaults : undefined}
           Layers={RailLayers}
-          hint={!view.hasDiagram && !picture && !isMany && <PressHint canCompare={hasTimeline} />}
+          hint={!view.hasDiagram && !picture && !showsManyRuns && <PressHint canCompare={hasTimeline} />}
         />
       </div>
     </>
@@ -239,16 +242,16 @@ function Head({ children }: { readonly children: ReactNode }) {
   );
 }
 
-function headingOf({ map, hasPlot }: View, told: ReactNode): ReactNode {
+function headingOf({ map, hasPlot }: View, shownSentence: ReactNode): ReactNode {
   if (hasPlot) return <PlotHeading />;
-  return map ? <MapHeading fault={map}>{told}</MapHeading> : told;
+  return map ? <MapHeading fault={map}>{shownSentence}</MapHeading> : shownSentence;
 }
 
 function Question() {
   return useLinkQuestion().question !== undefined && <LinkQuestion />;
 }
 
-function WayBack() {
+function BackToPlotButton() {
   const goBack = useBackToPlot();
   return goBack && <BackToPlot onPress={goBack} />;
 }
@@ -268,8 +271,11 @@ function reportPane(shownPane: View['pane']): () => void {
   return () => useUi.setState({ shownPane: 'stage' });
 }
 
-/** For a player without the outcome beside it. It covers the sentence, so that nothing moves under the pointer. */
-function DragAnswer() {
+/**
+ * While a fault is dragged, shows the outcome that dropping it would give, for layouts without an outcome beside the
+ * picture. It overlays the sentence, so that the layout does not shift under the pointer.
+ */
+function DragOutcome() {
   return useDragged() === 'fault' ? (
     <div className={styles.dragAnswer}>
       <OutcomeAhead />
@@ -277,9 +283,12 @@ function DragAnswer() {
   ) : null;
 }
 
-/** The figure's share of the height, above one timeline and above the two of a what-if; and of the width. */
+/**
+ * The figure's share of the height above one timeline (`usual`) or above two compared timelines (`forked`), and its
+ * share of the width next to the timeline (`beside`).
+ */
 const FIGURE_SHARE = { usual: 0.5, forked: 0.3, beside: 0.4 } as const;
-/** In a picture that is this wide and no higher, the figure stands to the right of the timeline, as its present, px. */
+/** If the picture is at least this wide and at most this high, the figure goes to the right of the timeline, px. */
 const SIDE_BY_SIDE = { width: 820, height: 700 } as const;
 
 interface PictureProps extends View {

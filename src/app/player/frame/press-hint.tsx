@@ -7,8 +7,8 @@ import { useUi } from '../../document/session/ui.ts';
 
 /** `canCompare`: a timeline is in view. */
 export function PressHint({ canCompare }: { readonly canCompare: boolean }) {
-  const own = useSession(({ simulation }) => simulation.protocol.logicalClock);
-  const hasStamps = useUi(({ clocks = own }) => clocks !== undefined && clocks !== 'none');
+  const defaultClock = useSession(({ simulation }) => simulation.protocol.logicalClock);
+  const hasStamps = useUi(({ clocks = defaultClock }) => clocks !== undefined && clocks !== 'none');
   const isTouch = useMediaQuery('(pointer: coarse)');
   if (!canCompare) return strings.howToPress;
   if (hasStamps) return strings.howToCompareStamps;

@@ -1,4 +1,4 @@
-/** What has happened up to the playhead. A selected process leaves only its own rows. */
+/** The list of what has happened up to the playhead. If a process is selected, only its rows are shown. */
 
 import { ArrowDown } from 'lucide-react';
 import {
@@ -28,16 +28,16 @@ import { useHistory } from './use-history.ts';
 
 interface HistoryProps {
   readonly className?: string | undefined;
-  /** It has room for what the selected process believes. */
+  /** Whether to show a header for the selected process, with what that process is waiting for. */
   readonly hasBelief?: boolean;
-  /** Another history on the page is read aloud, and has all rows. */
+  /** The page also has the full history. This copy shows only the last rows, and is not announced to screen readers. */
   readonly isCopy?: boolean;
 }
 
-/** These fill the list on most screens. */
+/** Enough rows to fill the list on most screens. */
 const LAST_ROWS = 12;
-/** A list that is scrolled this far from its end has been scrolled by its reader, px. */
-const AWAY = 12;
+/** The list counts as scrolled to its end within this distance. */
+const END_TOLERANCE_PX = 12;
 
 export function History(props: HistoryProps) {
   return (
@@ -50,7 +50,8 @@ export function History(props: HistoryProps) {
 function Rows({ className, hasBelief = false, isCopy = false }: HistoryProps) {
   const process = useSession(({ selection }) => (selection?.kind === 'process' ? selection.process : undefined));
   const { rows: all, from = 0 } = useHistory(process) ?? {};
-  // A press ends a selection, and does not wait for the earlier rows that come back with that.
+  // A press can clear the selection, which brings back many rows. Render only the last rows first, so that the press is
+  // painted quickly.
   const isBrief = useDeferredValue(process) !== process || isCopy;
   const rows = isBrief ? all?.slice(-LAST_ROWS) : all;
   const tabStop = rows?.find((row) => row.isCurrent) ?? rows?.at(-1);
@@ -96,7 +97,7 @@ function Rows({ className, hasBelief = false, isCopy = false }: HistoryProps) {
   );
 }
 
-/** Equal requests may be due at one instant. */
+/** Identical requests can have the same time, so the key also counts the identical rows before this one. */
 function keyOf(rows: readonly ShownRow[], index: number): string {
   const { at, text } = rows[index] ?? {};
   return `${at} ${text} ${rows.slice(0, index).filter((one) => one.at === at && one.text === text).length}`;
@@ -123,27 +124,27 @@ function propsOf(row: ShownRow, named: (text: string) => string) {
 function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRow[] | undefined, from: TrueTime) {
   const size = useSize(box);
   const [isAway, setAway] = useState(false);
-  const unfoldedAt = useRef(Number.POSITIVE_INFINITY);
+  const expandedFrom = useRef(Number.POSITIVE_INFINITY);
   const lastTop = useRef(0);
-  // A count that grows changes no row's height.
-  const extent = rows && [from, rows.length, ...rows.slice(-LAST_ROWS).map(heightKey)].join();
+  // Changes whenever the list's height may change. It omits the repeat count, which does not affect a row's height.
+  const layoutKey = rows && [from, rows.length, ...rows.slice(-LAST_ROWS).map(heightKey)].join();
   const edit = useSession(({ past, opening }) => `${opening} ${past.length}`);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a press must see its row
+  // biome-ignore lint/correctness/useExhaustiveDependencies: after each edit, scroll to the end to show its row
   useLayoutEffect(() => setAway(false), [edit]);
   useLayoutEffect(() => {
-    if (!extent || !size || !box.current) return;
-    // Rows that were asked for are shown from their end, which leads on to those that the user has seen.
-    const seen = [...box.current.querySelectorAll<HTMLElement>('[data-at]')].find(
-      ({ dataset }) => Number(dataset.at) >= unfoldedAt.current,
+    if (!layoutKey || !size || !box.current) return;
+    // After earlier rows are loaded, scroll to where they meet the rows that the user has already seen.
+    const firstOldRow = [...box.current.querySelectorAll<HTMLElement>('[data-at]')].find(
+      ({ dataset }) => Number(dataset.at) >= expandedFrom.current,
     );
-    if (seen && from < unfoldedAt.current) {
-      unfoldedAt.current = Number.POSITIVE_INFINITY;
-      seen.scrollIntoView({ block: 'nearest' });
+    if (firstOldRow && from < expandedFrom.current) {
+      expandedFrom.current = Number.POSITIVE_INFINITY;
+      firstOldRow.scrollIntoView({ block: 'nearest' });
     } else if (!isAway) box.current.scrollTop = box.current.scrollHeight;
-    // A list that got shorter may be at its end again, or have scrolled up by itself. Neither is the reader's doing.
+    // A list that shrank may be at its end again, or may have scrolled up. Do not treat that as scrolling by the user.
     if (isAtEnd(box.current)) setAway(false);
     lastTop.current = box.current.scrollTop;
-  }, [box, extent, size, isAway, from]);
+  }, [box, layoutKey, size, isAway, from]);
   return {
     isAway,
     follow: () => {
@@ -155,16 +156,16 @@ function useScrolling(box: RefObject<HTMLElement | null>, rows: readonly ShownRo
       lastTop.current = list.scrollTop;
     },
     unfold: () => {
-      // Its button may go away.
+      // Move the focus first, because the pressed button may disappear.
       (box.current?.querySelector<HTMLElement>('[data-at] button') ?? box.current)?.focus({ preventScroll: true });
-      unfoldedAt.current = from;
+      expandedFrom.current = from;
       session.showEarlier();
     },
   };
 }
 
 function isAtEnd({ scrollTop, scrollHeight, clientHeight }: HTMLElement): boolean {
-  return scrollHeight - scrollTop - clientHeight <= AWAY;
+  return scrollHeight - scrollTop - clientHeight <= END_TOLERANCE_PX;
 }
 
 function heightKey({ isCurrent, steps, note, fate }: ShownRow): string {
@@ -190,7 +191,7 @@ interface EarlierProps {
   readonly onPress: () => void;
 }
 
-/** Stands for the chapters of a long run that have not been told. */
+/** The button that loads the earlier chapters of a long run. */
 function Earlier({ from, isLatest, onPress }: EarlierProps) {
   return (
     <li className={styles.earlier} lang={LANGUAGE}>
@@ -201,7 +202,7 @@ function Earlier({ from, isLatest, onPress }: EarlierProps) {
   );
 }
 
-/** The list is one stop of the Tab key. */
+/** The list is a single tab stop. The arrow keys move the focus between its rows. */
 function moveFocus(event: KeyboardEvent): void {
   if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
   event.preventDefault();

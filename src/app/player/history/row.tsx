@@ -36,7 +36,7 @@ const KIND_ICONS: Readonly<Record<RowKind, LucideIcon>> = {
   harm: TriangleAlert,
   news: CircleDot,
 };
-const OWN_ICONS: Readonly<Partial<Record<NonNullable<Fact['about']>, LucideIcon>>> = {
+const SUBJECT_ICONS: Readonly<Partial<Record<NonNullable<Fact['about']>, LucideIcon>>> = {
   read: Eye,
   pause: Pause,
   cut: Unlink,
@@ -48,12 +48,14 @@ const OWN_ICONS: Readonly<Partial<Record<NonNullable<Fact['about']>, LucideIcon>
 };
 
 interface RowProps extends Pick<Fact, 'at' | 'kind' | 'about' | 'text'> {
-  /** Where a press goes: for a request its last step so far, so that it unfolds. */
+  /**
+   * Where a press on the row moves the playhead. For a request, this is its latest step, so that its steps are listed.
+   */
   readonly goesTo: TrueTime;
   readonly fate: string | undefined;
   readonly tone: Fate['tone'] | undefined;
   readonly note: string | undefined;
-  /** One on each line. */
+  /** The steps of a request, one per line. */
   readonly steps: string;
   readonly times: number;
   readonly isCurrent: boolean;
@@ -64,7 +66,7 @@ interface RowProps extends Pick<Fact, 'at' | 'kind' | 'about' | 'text'> {
 export const Row = memo(function Row(props: RowProps) {
   const { at, goesTo, kind, about, text, fate, tone, note, steps, times, isCurrent, isTabStop } = props;
   const id = useId();
-  const Icon = (kind !== 'end' && about && OWN_ICONS[about]) || KIND_ICONS[kind];
+  const Icon = (kind !== 'end' && about && SUBJECT_ICONS[about]) || KIND_ICONS[kind];
   return (
     <li className={styles.row} data-at={at} data-kind={kind} data-current={isCurrent}>
       <button

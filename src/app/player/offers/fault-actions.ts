@@ -23,7 +23,9 @@ export function prompt(process: ProcessId, timer: string, at: number = now()): v
   add({ kind: 'trigger', process, timer, at });
 }
 
-/** A fault that gets another time keeps the processes that it had, and no longer follows a role or an event. */
+/**
+ * Replaces a fault. If its start time changes, it keeps its current processes and no longer follows a role or an event.
+ */
 export function moveFault(index: number, fault: Fault, settled: boolean): void {
   const { simulation } = session.getState();
   const old = simulation.scenario.faults[index];
@@ -50,7 +52,7 @@ export function moveFaultTo(index: number, at: TrueTime): void {
   moveFault(index, startingAt(fault, at), true);
 }
 
-/** A client that the picture does not show joins the largest side, so that nobody reaches both. */
+/** Partitions the network. Clients that are not drawn join the largest side, so that none can reach both sides. */
 export function partition(drawn: readonly (readonly ProcessId[])[]): void {
   const { clients } = session.getState().simulation.scenario;
   const hidden = clients.filter((id) => !drawn.flat().includes(id));

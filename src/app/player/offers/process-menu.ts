@@ -1,4 +1,4 @@
-/** What the panel of a process offers. */
+/** The actions in the popover of a process. */
 import { noTimeout, timeOut } from '#strings/popover.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
@@ -9,7 +9,7 @@ import { serverRequestOffers } from './server-request-offers.ts';
 import { sideOffers } from './side-offers.ts';
 import { ownTimers, promptOffers, rareFaultOffers, timerOffers, usualFaultOffers } from './target-offers.ts';
 
-/** What the process can be asked to do. It comes first in the panel. */
+/** The requests and prompts for the process. They come first in its panel. */
 export function processRequests(point: EditPoint, state: ProcessState): readonly Offer[] {
   const { id, client } = state;
   const isWrite = ({ edit }: Offer) => Number(edit(point.scenario).workload.at(-1)?.op === 'write');
@@ -20,7 +20,7 @@ export function processRequests(point: EditPoint, state: ProcessState): readonly
   ];
 }
 
-/** The faults that have no place in the row. */
+/** The faults that are not among the popover's first buttons (`firstOffers`). */
 export function processFaults(point: EditPoint, state: ProcessState): readonly Offer[] {
   const timers = timerOffers(point, state);
   const inRow = timeoutAmong(timers, state);
@@ -29,7 +29,10 @@ export function processFaults(point: EditPoint, state: ProcessState): readonly O
 
 const TIMEOUT = /timeout/i;
 
-/** What a process offers first: the usual faults, and a server's timeout. That keeps its place while none runs. */
+/**
+ * The popover's first buttons: the usual faults and, for a server, firing its timeout. While no timeout is running,
+ * that button stays in place but is disabled.
+ */
 export function firstOffers(point: EditPoint, state: ProcessState): readonly Offer[] {
   const usual = usualFaultOffers(point, state);
   if (state.client || !ownTimers(point, state).some((name) => TIMEOUT.test(name))) return usual;

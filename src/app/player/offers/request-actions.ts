@@ -14,14 +14,14 @@ export function requestLabel(run: Simulation, request: Request): string {
   return withNames(run, `${request.client}: ${requestText(request)}`);
 }
 
-/** The request as a plain line inside the run. One that waits for its condition is at the start. */
+/** The request as the track draws it, with a fixed time inside the run. If its condition is not met, that time is 0. */
 export function drawnRequest({ scenario }: Simulation, request: Request): Request {
   const hasServer = hasBegun(request) || request.via === request.staged?.line.via;
   const plain = without(hasServer ? request : without(request, 'via'), 'staged');
   return startingAt(plain, Math.min(dueOf(request) ?? 0, scenario.duration));
 }
 
-/** It gets a time in place of its condition. Put back where it was, it stays as it was written. */
+/** Moves a request to a fixed time, which replaces its condition. If the time is the same, the request is unchanged. */
 export function moveRequest(entry: number, at: TrueTime, settled: boolean): void {
   const { simulation } = session.getState();
   const request = simulation.scenario.workload[entry];

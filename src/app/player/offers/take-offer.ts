@@ -9,7 +9,7 @@ import { session } from '../../document/session/session.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 import { cutOffer, isolateOffer, pauseOffer } from './target-offers.ts';
 
-/** By default, at the playhead. */
+/** The run and its state at `at`, from which offers are built. Defaults to the playhead. */
 export function editPoint(at?: TrueTime): EditPoint {
   const { simulation, cursor } = session.getState();
   const { protocol, scenario, trace } = simulation;

@@ -18,7 +18,10 @@ import { type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
 
 const SHORT_PAUSE = 1_000_000;
 
-/** Always these three, in this order. `state` is from when the row opened, so that Crash does not turn into Restart. */
+/**
+ * Crash, pause and isolate, in this order. The process's state is the one from when the popover opened, so that Crash
+ * does not turn into Restart while it is open.
+ */
 export function usualFaultOffers(point: EditPoint, { id: process, status }: ProcessState): readonly Offer[] {
   return [crashOffer(point, process, status === 'crashed'), pauseOffer(point, process), isolateOffer(point, process)];
 }
@@ -52,11 +55,14 @@ export function rareFaultOffers(point: EditPoint, { id: process, status, client 
   ];
 }
 
-/** Ends the crash if that is enough, so that its clip ends where the process comes back. By hand, a restart is a move. */
+/**
+ * Restarts a process. Where possible this sets the end of the crash fault, so that its clip ends at the restart.
+ * Otherwise, as during play by hand, it adds a `restart` fault.
+ */
 function restartOffer(point: EditPoint, process: ProcessId): Offer {
   const { scenario, world, at } = point;
   const restart = faultOffer(point, strings.restart, { kind: 'restart', process, at });
-  const isCrash = isOn('crash', process);
+  const isCrash = isFaultOn('crash', process);
   const active = scenario.faults.filter((one) => isCrash(one) && one.at <= at && (endOf(one) ?? Infinity) > world.at);
   const canEnd =
     restart.obstacle === undefined && !world.isHeld && active.length === 1 && active.every((one) => one.at < world.at);
@@ -65,17 +71,17 @@ function restartOffer(point: EditPoint, process: ProcessId): Offer {
 
 export function pauseOffer(point: EditPoint, process: ProcessId): Offer {
   const isPaused = point.world.processes.some(({ id, status }) => id === process && status === 'paused');
-  const [resume] = isPaused ? endOffers(point, strings.resume, isOn('pause', process)) : [];
+  const [resume] = isPaused ? endOffers(point, strings.resume, isFaultOn('pause', process)) : [];
   return resume ?? faultOffer(point, strings.pause, { kind: 'pause', process, at: point.at });
 }
 
 export function isolateOffer(point: EditPoint, process: ProcessId): Offer {
-  const [reconnect] = endOffers(point, strings.reconnect, isOn('isolate', process));
+  const [reconnect] = endOffers(point, strings.reconnect, isFaultOn('isolate', process));
   return reconnect ?? faultOffer(point, strings.isolate, { kind: 'isolate', process, at: point.at });
 }
 
 function slowOffer(point: EditPoint, process: ProcessId): Offer {
-  const [speedUp] = endOffers(point, strings.restoreSpeed, isOn('slow', process));
+  const [speedUp] = endOffers(point, strings.restoreSpeed, isFaultOn('slow', process));
   return speedUp ?? faultOffer(point, strings.slowDown, { kind: 'slow', process, by: SLOW_BY, at: point.at });
 }
 
@@ -86,7 +92,7 @@ export function promptOffers(point: EditPoint, { id: process, client }: ProcessS
   );
 }
 
-/** The transport has timers too, which no fault can fire. */
+/** The names of the protocol's timers. The transport's timers are left out, because no fault can fire them. */
 export function ownTimers({ protocol }: EditPoint, { id, client }: ProcessState): readonly string[] {
   return [...new Set([...protocol.timers.map(({ name }) => name), ...delaysOf(machineFor(protocol, id, client))])];
 }
@@ -135,7 +141,7 @@ export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): 
   ];
 }
 
-function isOn(kind: 'crash' | 'pause' | 'isolate' | 'slow', process: ProcessId): (fault: Fault) => boolean {
+function isFaultOn(kind: 'crash' | 'pause' | 'isolate' | 'slow', process: ProcessId): (fault: Fault) => boolean {
   return (fault) => fault.kind === kind && fault.process === process;
 }
 
@@ -144,7 +150,10 @@ function sideOf(fault: Fault, process: ProcessId): number {
   return fault.kind === 'partition' ? fault.groups.findIndex((group) => group.includes(process)) : -1;
 }
 
-/** Ends what holds up a process or a link. Clocks and lies stay. Empty if there is no such fault. */
+/**
+ * Ends the active faults that stop or slow a process or a link. Clock faults and Byzantine behaviour stay. Empty if
+ * there is nothing to end.
+ */
 export function healAllOffers(point: EditPoint): readonly Offer[] {
   const canRestart = (process: ProcessId) =>
     point.scenario.model.process !== 'crash-stop' && hasCrashed(point, process);
@@ -168,7 +177,7 @@ function activeFaults({ scenario, world }: EditPoint): readonly Fault[] {
   return scenario.faults.filter((fault) => isInForce(fault, world.at));
 }
 
-/** A fault that has only just begun is removed instead. */
+/** Ends the faults at the edit point. A fault that starts at that same time is removed instead. */
 export function endFaults({ scenario, world, at }: EditPoint, ending: readonly Fault[]): Edit {
   const indices = ending.map((fault) => scenario.faults.indexOf(fault));
   return (before) => ({

@@ -1,4 +1,4 @@
-/** What a tool of the bar does to the processes that were pressed. A pressed process or link has the same offers. */
+/** The edit that a tool makes to its target. These are the same offers as in the popover of a process or a link. */
 import type { Micros, ProcessId } from '../../../core/model/scenario.ts';
 import { canEnd } from './add-fault-offers.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
@@ -24,15 +24,15 @@ export function toolOffer(
   pressed: readonly ProcessId[],
   choices: ToolChoices,
 ): Offer {
-  const offer = openEnded(point, tool, pressed, choices);
+  const offer = offerWithoutEnd(point, tool, pressed, choices);
   const { fault, title, obstacle } = offer;
   const { length } = choices;
   const isLasting = fault?.kind === tool && tool !== 'skew' && canEnd(tool, point.scenario);
   if (!isLasting || length === undefined || obstacle !== undefined) return offer;
-  return faultOffer(point, title, { ...fault, until: point.at + length } as typeof fault); // its kind has an end
+  return faultOffer(point, title, { ...fault, until: point.at + length } as typeof fault); // it can have an `until`
 }
 
-function openEnded(point: EditPoint, tool: FaultTool, pressed: readonly ProcessId[], choices: ToolChoices): Offer {
+function offerWithoutEnd(point: EditPoint, tool: FaultTool, pressed: readonly ProcessId[], choices: ToolChoices): Offer {
   const [process = '', other = ''] = pressed;
   const { amount = { by: 0 }, isOneWay = false } = choices;
   const { at } = point;

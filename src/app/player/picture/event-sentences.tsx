@@ -1,4 +1,4 @@
-/** The sentences about two compared events, and about the event of a step. */
+/** The sentence that compares two selected events, and the sentence about an event that the user has stepped to. */
 
 import { type CSSProperties, type ReactNode, useDeferredValue, useEffect } from 'react';
 import { asSentence } from '../../../core/base/words.ts';
@@ -27,7 +27,10 @@ export interface ComparedProps extends StepProps {
   readonly other: EventId;
 }
 
-/** The comparison ends when the story goes on, and with an edit, which renumbers the events. */
+/**
+ * Says how two events are ordered. The selection is cleared when the playhead moves, and by an edit, which renumbers
+ * the events.
+ */
 export function Verdict({ event, other, children }: ComparedProps) {
   const run = useSimulation();
   const trace = useShownTrace();
@@ -36,7 +39,7 @@ export function Verdict({ event, other, children }: ComparedProps) {
   useEffect(() => {
     const end = () => {
       const { selection, cursor } = session.getState();
-      // A link selects its events first, and then finds its moment.
+      // Ignore the first move from 0: opening a link selects the events first, and moves the playhead afterwards.
       if (isAtStart && cursor > 0) return;
       if (selection?.kind === 'event' && selection.event === event && selection.other === other)
         session.select(undefined);

@@ -37,7 +37,7 @@ import { useSpotlight } from './use-spotlight.ts';
 interface RunTimelineProps extends PairedProps {
   /** Without the switches, and with read-only faults. */
   readonly isBare?: boolean;
-  /** An effect's path, which takes the place of the moments. */
+  /** The chain of events that explains an effect. It is highlighted instead of the current moment. */
   readonly path?: Spotlight;
 }
 
@@ -56,7 +56,7 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const spotlight = useSpotlight(simulation, cursor);
   const hidesNotes = useUi((state) => state.hidesNotes);
   const state = useCallback((at: TrueTime) => (hidesNotes ? [] : stateAt(simulation, at)), [simulation, hidesNotes]);
-  // A figure beside the timeline has the state.
+  // The state column is not needed if the figure is shown too.
   const hasState = useUi(({ shownPane }) => shownPane !== 'both') && !path && !paired.other;
   const selection = useSession((state) => state.selection);
   const steppedTo = useSession((state) => state.steppedTo);

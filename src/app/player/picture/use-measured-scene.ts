@@ -1,4 +1,7 @@
-/** Finds a scene's room at once, and has the run's own needs measured later. Neither happens during a drag. */
+/**
+ * Computes a scene's room synchronously, and schedules the measurement of the space that this particular run needs.
+ * Neither is repeated during a drag.
+ */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { memoize } from '../../../core/base/memoize.ts';
@@ -49,13 +52,13 @@ export function useMeasuredScene({ simulation, world, figure, formOf, isDragged 
   return useMemo(() => ({ room, own }), [room, own]);
 }
 
-/** The scenario without what a press can add. */
+/** The scenario as a cache key, without the parts that a press can change: faults, single requests and the duration. */
 const settingsText = memoize((scenario: Scenario): string => {
   const workload = scenario.workload.filter(({ when }) => !('at' in when));
   return JSON.stringify({ ...scenario, workload, faults: [], duration: 0 });
 });
 
-/** Thrown in an update, it reaches the nearest error boundary. */
+/** An error that is thrown inside a state update reaches the nearest error boundary. */
 function rethrow(error: unknown): never {
   throw error;
 }

@@ -1,4 +1,4 @@
-/** Chooses the requests that their track shows. */
+/** Chooses the requests to show on the strip's request track. */
 import { useMemo } from 'react';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
@@ -10,22 +10,23 @@ import { useCursor, useSession } from '../../document/session/session.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { drawnRequest, dropRequest, moveRequest, requestLabel } from '../offers/request-actions.ts';
 
-/** A gallery run's own requests are shown if they are so few. */
-const MOST_PREPARED = 8;
+/** The requests that come with a gallery run are shown only if there are at most this many. */
+const MAX_GALLERY_REQUESTS = 8;
 
 export function useTrackRequests(run: Simulation): TrackRequests | undefined {
   const isRecorded = useSession(({ recording }) => recording !== undefined);
   const beforeDrag = useSession(({ isDragging, simulation }) => (isDragging ? simulation : undefined));
   const isVeiled = hidesEvents(useVeil());
   const cursor = useCursor(isVeiled);
-  // A drag lifts the veil, but knows its request by its place on the track.
+  // Keep the cutoff during a drag. A drag lifts the veil, which would add requests, but it identifies its request by
+  // position on the track.
   const until = useGrown<number | undefined>((before) => (beforeDrag ? before : isVeiled ? cursor : undefined));
   return useMemo(() => {
     if (isRecorded) return undefined;
     // The same requests stay on the track throughout a drag.
     const base = beforeDrag ?? run;
     const origin = originOf(base);
-    const showsAll = (origin.original?.workload.filter(({ when }) => 'at' in when).length ?? 0) <= MOST_PREPARED;
+    const showsAll = (origin.original?.workload.filter(({ when }) => 'at' in when).length ?? 0) <= MAX_GALLERY_REQUESTS;
     const unsent = until === undefined ? unsentRequests(base) : [];
     const shown = run.scenario.workload.flatMap((request, entry) => {
       if (!('at' in request.when)) return [];

@@ -1,4 +1,4 @@
-/** The row and the panel of a message: its fields, and the faults that can hit it. */
+/** A message's popover, as a row of buttons and as a full panel: its fields, and the faults that can affect it. */
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -41,7 +41,7 @@ export function MessageRow({ message }: { readonly message: string }) {
   return <ActionRow actions={actions} subject={subject} words={[[], [], [], [strings.cut, strings.heal]]} />;
 }
 
-/** It repeats the row's actions, because the fields are what one decides by. */
+/** The panel repeats the row's actions, because users look at the fields to decide what to do with a message. */
 export function MessagePanel({ target }: { readonly target: Extract<Target, { readonly kind: 'message' }> }) {
   const { message } = target;
   const named = useNames();
@@ -83,11 +83,11 @@ function sentOf(trace: Trace, message: string): Sent | undefined {
   const send = findSend(trace, message);
   if (send === undefined) return undefined;
   const { from, to } = endsOf(trace, send);
-  // Not after the send, or the playhead would move on to the fault.
+  // Round down: if the fault came after the send, adding it would move the playhead forward.
   return { message, send, at: Math.floor(trace.at(send) / 1000) * 1000, from, to };
 }
 
-/** An arrow hides its link, so the link can be cut too. */
+/** Includes cutting the link, because the message's arrow covers the link and takes its presses. */
 function usualOffers(point: EditPoint, { message, at, from, to }: Sent): readonly Offer[] {
   const cut = cutOffer(point, from, to, withNames(point, strings.cutTheLink(from, to)));
   return [

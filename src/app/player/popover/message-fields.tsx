@@ -1,4 +1,4 @@
-/** The fields of a message, as a small table. If that leaves something out, the whole message is one press further. */
+/** A message's fields as a small table. If the table is abridged, a collapsed section has the whole message. */
 import { moreValues, value as valueTitle } from '#strings/event-details.ts';
 import * as strings from '#strings/popover.ts';
 import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../../../analysis/programs/exact-json.ts';

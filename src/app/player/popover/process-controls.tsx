@@ -1,4 +1,4 @@
-/** The row and the panels of a process: faults, clock, timers and requests at the playhead. */
+/** A process's popover, as a row of buttons and as panels: faults, clock, timers and requests at the playhead. */
 
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -26,21 +26,21 @@ import { ProcessName } from './process-name.tsx';
 import { Rare } from './rare.tsx';
 import menu from './target-popover.module.css';
 
-const WORDS = [
+const BUTTON_LABELS = [
   [strings.crash, strings.restart],
   [strings.pause, strings.resume],
   [strings.isolate, strings.reconnect],
 ];
 
 export function ProcessRow({ process }: { readonly process: ProcessId }) {
-  const { state } = useOpenedState(process);
-  const offers = useOffers((point) => (state ? (isLive() ? firstOffers : usualFaultOffers)(point, state) : []));
-  const clock = { title: strings.clock, obstacle: isLive() ? undefined : strings.notForPrograms, press: showClock };
-  return <ActionRow actions={[...offers, clock]} words={WORDS} name={strings.actionsOf(process)} />;
+  const { state } = useStateAtOpening(process);
+  const offers = useOffers((point) => (state ? (isSimulated() ? firstOffers : usualFaultOffers)(point, state) : []));
+  const clock = { title: strings.clock, obstacle: isSimulated() ? undefined : strings.notForPrograms, press: showClock };
+  return <ActionRow actions={[...offers, clock]} words={BUTTON_LABELS} name={strings.actionsOf(process)} />;
 }
 
 export function ClockPanel({ process }: { readonly process: ProcessId }) {
-  const { world, state } = useOpenedState(process);
+  const { world, state } = useStateAtOpening(process);
   const name = useNames()(process);
   return (
     <>
@@ -52,30 +52,30 @@ export function ClockPanel({ process }: { readonly process: ProcessId }) {
 
 interface ProcessPanelProps {
   readonly process: ProcessId;
-  /** False: the panel has opened without a row, so it has the row's actions too. */
+  /** False: the panel was opened directly, without the row of buttons, so it includes the row's actions. */
   readonly hadRow: boolean;
   readonly forServer: ReactNode;
 }
 
 export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) {
   const { protocol, scenario } = useSimulation();
-  const { world, state } = useOpenedState(process);
-  const rare = useOffers((point) => (state ? (isLive() ? processFaults : rareFaultOffers)(point, state) : []));
+  const { world, state } = useStateAtOpening(process);
+  const rare = useOffers((point) => (state ? (isSimulated() ? processFaults : rareFaultOffers)(point, state) : []));
   if (state === undefined) return null;
   const { role, badge } = protocol.describe(state.snapshot);
   const hasStatechart = figureTitles(protocol).some(({ id }) => id === 'statechart');
   const name = displayName(protocol, scenario, process);
   const facts = [name !== process && process, role, badge, state.status !== 'up' && state.status].filter(Boolean);
-  const canRecast = isLive() && !world.isHeld;
+  const canChangeProcesses = isSimulated() && !world.isHeld;
   return (
     <>
       <h2>
-        {isLive() ? <ProcessName process={process} /> : name}
+        {isSimulated() ? <ProcessName process={process} /> : name}
         <span className={menu.state}> · {facts.join(' · ')}</span>
       </h2>
       <ProcessWait process={process} />
       {hadRow && <ProcessFacts process={state} protocol={protocol} />}
-      {isLive() && <Requests state={state} />}
+      {isSimulated() && <Requests state={state} />}
       {!hadRow && <UsualFaults state={state} />}
       <Rare>
         <Offers offers={rare} />
@@ -89,10 +89,10 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
               {strings.statechart}
             </Button>
           )}
-          {canRecast && (
+          {canChangeProcesses && (
             <Button onClick={() => retargetPopover({ kind: 'cast' })}>{strings.addOrRemoveProcesses}</Button>
           )}
-          {canRecast && !state.client && forServer}
+          {canChangeProcesses && !state.client && forServer}
           <ResetPlace process={process} />
         </div>
         <MarkButtons target={{ kind: 'process', process }} />
@@ -101,15 +101,15 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
   );
 }
 
-/** At the time when the popover opened, so that its buttons do not change when an edit moves the playhead. */
-function useOpenedState(process: ProcessId): { readonly world: World; readonly state: ProcessState | undefined } {
+/** The state at the time when the popover opened, so that its buttons do not change when an edit moves the playhead. */
+function useStateAtOpening(process: ProcessId): { readonly world: World; readonly state: ProcessState | undefined } {
   const [at] = useState(() => session.getState().cursor);
   const world = worldAt(useSimulation(), at);
   return { world, state: world.processes.find(({ id }) => id === process) };
 }
 
-/** A recording takes only faults. */
-function isLive(): boolean {
+/** False for a recording, to which only faults can be added. */
+function isSimulated(): boolean {
   return session.getState().recording === undefined;
 }
 
@@ -127,7 +127,7 @@ function Requests({ state }: { readonly state: ProcessState }) {
 }
 
 function UsualFaults({ state }: { readonly state: ProcessState }) {
-  const usual = useOffers((point) => (isLive() ? firstOffers : usualFaultOffers)(point, state));
+  const usual = useOffers((point) => (isSimulated() ? firstOffers : usualFaultOffers)(point, state));
   return (
     <Offers offers={usual} name={strings.actionsOf(state.id)}>
       <Button onClick={showClock}>{strings.clock}</Button>

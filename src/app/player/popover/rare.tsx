@@ -1,4 +1,4 @@
-/** The part of a panel that is one press further. */
+/** A collapsed section of a panel, for rarely used actions and details. */
 import type { ReactNode } from 'react';
 import { rareActions } from '#strings/popover.ts';
 import styles from './target-popover.module.css';

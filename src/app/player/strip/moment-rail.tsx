@@ -16,7 +16,7 @@ import styles from './strip.module.css';
 import { DOT_WIDTH, thinOut } from './thin-out.ts';
 
 interface MomentRailProps {
-  /** What lies behind the moments. */
+  /** The layers drawn behind the dots. */
   readonly children: ReactNode;
   readonly moments: readonly Moment[];
   readonly scale: TimeScale;
@@ -50,7 +50,7 @@ export function MomentRail({ children, moments, scale, span }: MomentRailProps) 
             return <li key={`at ${at}`} className={styles.tick} style={{ left: x }} aria-hidden="true" />;
           const title = titles[index];
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a moment is its number, and keeps the focus through an edit
+            // biome-ignore lint/suspicious/noArrayIndexKey: keyed by position, so that a dot keeps the focus after an edit
             <li key={index} style={{ left: x - DOT_WIDTH / 2, width: DOT_WIDTH }}>
               <button
                 type="button"
@@ -75,7 +75,10 @@ export function MomentRail({ children, moments, scale, span }: MomentRailProps) 
   );
 }
 
-/** A title could answer an open question, or a later one about a process that is hidden until then. */
+/**
+ * Whether to hide the moments' titles. A title could give away the answer to the open question, or to a later question
+ * about a process that is still hidden.
+ */
 export function useHidesTitles(): boolean {
   const veil = useVeil();
   return useUi((state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined));
@@ -83,15 +86,15 @@ export function useHidesTitles(): boolean {
 
 /** A drag keeps the scale that it began with: in a long run, other moments appear as the playhead moves. */
 function useScrubbing(scale: TimeScale, { from, to }: TimeSpan) {
-  const seek = (held: TimeScale, event: PointerEvent) =>
-    stopAt(Math.min(Math.max(timeAt(held, pointIn(event.currentTarget, event).x), from), to));
+  const seek = (startScale: TimeScale, event: PointerEvent) =>
+    stopAt(Math.min(Math.max(timeAt(startScale, pointIn(event.currentTarget, event).x), from), to));
   return useDrag<TimeScale>({
     slack: 'x',
     captures: 'move',
     grab: () => scale,
-    onMove: (held, _by, event) => seek(held, event),
-    onDrop: (held, moved, event) => {
-      if (!moved && event.target instanceof Element && event.target.closest('button') === null) seek(held, event);
+    onMove: (startScale, _by, event) => seek(startScale, event),
+    onDrop: (startScale, moved, event) => {
+      if (!moved && event.target instanceof Element && event.target.closest('button') === null) seek(startScale, event);
     },
   }).handlers;
 }

@@ -1,4 +1,4 @@
-/** What the strip has around its moments: the ruler, the timeline's window, and the track of who led when. */
+/** The strip's layers around the moments: the ruler, the span that the timeline shows, and the track of leaders. */
 
 import { memo, useMemo } from 'react';
 import * as strings from '#strings/workbench.ts';
@@ -28,7 +28,7 @@ export interface RailLayersProps {
 
 /** As in the style sheet. */
 const NAME_FONT = { ...FONTS.strong, size: 13 } as const;
-/** Around a name, px. */
+/** The padding around a leader's name, px. */
 const NAME_PADDING = 12;
 
 export function RailLayers({ scale }: RailLayersProps) {
@@ -49,7 +49,7 @@ export function RailLayers({ scale }: RailLayersProps) {
   );
 }
 
-/** Its marks are at equal times, so they crowd where time is compressed. */
+/** The ticks are evenly spaced in time, so they are denser where the axis compresses time. */
 const Ruler = memo(function Ruler({ scale }: RailLayersProps) {
   const { marks, labels } = rulerOf(scale);
   return (
@@ -104,7 +104,7 @@ function Leaders({ scale }: RailLayersProps) {
   });
 }
 
-/** Two leaders may be allowed, so they are not red. undefined: nobody leads. */
+/** A stretch with two leaders is not red, because a protocol may allow that. undefined: there is no leader. */
 function hueOfStretch({ kind, epoch }: Stretch): string | undefined {
   if (kind !== 'led') return kind === 'contested' ? 'role-seeking' : undefined;
   return epoch === undefined ? 'role-leading' : hueOf(epoch);

@@ -1,4 +1,7 @@
-/** Below every view: the controls of time, and on one axis a ruler, the moments, who leads, the faults and the requests. */
+/**
+ * The strip below every view: the playback controls and, on one time axis, a ruler, the moments, the leaders, the
+ * faults and the requests.
+ */
 
 import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
@@ -25,29 +28,29 @@ import { expectedMoments, stripScale } from './strip-scale.ts';
 import { Transport, type TransportProps } from './transport.tsx';
 
 export interface StripProps extends TransportProps {
-  /** Keeps room for a fault track that an edit may bring. */
+  /** Reserves space for a fault track that may appear after an edit. */
   readonly expectsFaults?: boolean | undefined;
 }
 
 interface PlacedStripProps extends StripProps {
-  /** Both are passed in, so that the first load lacks them. */
+  /** `Layers` and `Faults` are passed in, so that they can be lazy-loaded and stay out of the initial bundle. */
   readonly Layers: ComponentType<RailLayersProps>;
   readonly Faults: ComponentType<StripFaultsProps> | undefined;
   /** One row without the tracks, for a slide. */
   readonly isBrief: boolean;
-  /** It stands in the track of the faults while there are none. */
+  /** Shown in the fault track while there are no faults. */
   readonly hint: ReactNode;
 }
 
 export function Strip(props: PlacedStripProps) {
   const { span, expectsFaults = false, Layers, hint, isBrief } = props;
-  // Set once the run and its moments are known.
+  // The number of events, once the run and its moments are computed.
   const events = useWithPlayhead((state) =>
     plannedRun(state).status !== 'running' && currentChapter(state) !== undefined
       ? plannedRun(state).trace.length
       : undefined,
   );
-  // Moves by hand have a list of their own.
+  // No fault track during play by hand, where the moves are listed separately.
   const Faults = useIsHeld() || isBrief ? undefined : props.Faults;
   return (
     <>
@@ -72,7 +75,7 @@ function Axis({ span, Faults, Layers, hint }: Pick<PlacedStripProps, 'span' | 'F
   const chapter = useSession((state) => state.chapter);
   const duration = useSession((state) => state.simulation.scenario.duration);
   const plannedEnd = useSession((state) => plannedRun(state).scenario.duration);
-  // Until the moments are known, the axis has those that every run has: its ends, and its faults.
+  // Until the moments are computed, the axis is laid out for the likely ones: the run's start, its end and its faults.
   const faultLines = useSession(({ chapter, simulation }) => (chapter ? undefined : simulation.scenario.faults));
   const { from, to } = span ?? { from: 0, to: duration };
   const moments = useMemo(() => chapter?.moments.filter(({ at }) => at >= from && at <= to) ?? [], [chapter, from, to]);

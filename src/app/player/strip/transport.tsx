@@ -1,4 +1,4 @@
-/** The controls of time. */
+/** The playback controls. */
 
 import { ChevronLeft, ChevronRight, Hand, Mail, RotateCcw } from 'lucide-react';
 import { type ReactNode, useContext } from 'react';
@@ -23,7 +23,7 @@ export interface TransportProps {
   readonly span?: TimeSpan | undefined;
   /** Buttons beside the time. */
   readonly actions?: ReactNode;
-  /** Replaces what Back (`-1`) and Next (`1`) do; false: the page has its own. */
+  /** Overrides Back (`-1`) and Next (`1`). false hides them, for a page that has its own buttons. */
   readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** A tool that waits for its target: what to press, and its few choices. Its processes can be pressed here too. */
+/**
+ * A tool that the user has chosen and that waits for its target. It shows an instruction, the tool's options, and a
+ * button for each process.
+ */
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import * as strings from '#strings/tool-bar.ts';
@@ -24,7 +27,7 @@ interface ArmedToolProps {
   readonly onClose: () => void;
 }
 
-const SAYS = {
+const INSTRUCTIONS = {
   crash: strings.pressToCrash,
   pause: strings.pressToPause,
   cut: strings.pressSender,
@@ -39,7 +42,7 @@ export function ArmedTool({ tool, first, onClose }: ArmedToolProps) {
   const [chosen, setChosen] = useState(tool === 'partition' || tool === 'cut' ? first.slice(0, 1) : []);
   const { choices, choose, note } = useToolChoices(tool);
   const [sender] = tool === 'cut' ? chosen : [];
-  // If the run excludes the fault, it does so whoever is pressed.
+  // Try the tool on sample targets, to find out whether the scenario rules out the fault for every target.
   const samples = useOffers((point) =>
     everyone
       .slice(0, -1)
@@ -58,10 +61,10 @@ export function ArmedTool({ tool, first, onClose }: ArmedToolProps) {
     if (sender !== undefined && sender !== process) return apply([sender, process]);
     setChosen(chosen.includes(process) ? chosen.filter((id) => id !== process) : [...chosen, process]);
   };
-  useAim(chosen, press);
+  useCapturePresses(chosen, press);
   return (
     <Hint onClose={onClose} note={obstacle ?? warning ?? note}>
-      <p role="status">{sender === undefined ? SAYS[tool] : strings.pressReceiver(named(sender))}</p>
+      <p role="status">{sender === undefined ? INSTRUCTIONS[tool] : strings.pressReceiver(named(sender))}</p>
       <div className={styles.targets}>
         {everyone.map((id) => (
           <button
@@ -97,7 +100,7 @@ interface HintProps {
   readonly children: ReactNode;
 }
 
-/** The dark line that belongs to an armed tool. It takes the focus, so that Tab reaches its choices next. */
+/** The dark bar that is shown while a tool is armed. It takes the focus, so that Tab reaches its options next. */
 export function Hint({ note, closeText = cancel, onClose, children }: HintProps) {
   useListener(
     'keydown',
@@ -123,8 +126,8 @@ function takeFocus(element: HTMLElement | null): void {
   element?.focus({ preventScroll: true });
 }
 
-/** While it is mounted, a press in the picture comes here, and opens no menu. */
-function useAim(chosen: readonly ProcessId[], press: (pressed: readonly ProcessId[]) => void): void {
+/** While the component is mounted, a press in the picture calls `press` instead of opening a popover. */
+function useCapturePresses(chosen: readonly ProcessId[], press: (pressed: readonly ProcessId[]) => void): void {
   const onTarget = useEffectEvent((target: Selection) => {
     session.select(undefined);
     press(processesOf(target));
@@ -147,7 +150,9 @@ export function processesOf(target: Selection): readonly ProcessId[] {
   return [from, to];
 }
 
-/** For a target that was pressed before the tool. False: the tool has more to ask. */
+/**
+ * Applies a tool to a target that was selected before the tool was chosen. Returns false if the tool needs more input.
+ */
 export function applyTool(tool: FaultTool, pressed: readonly ProcessId[]): boolean {
   const isEnough = pressed.length === { crash: 1, pause: 1, cut: 2, skew: -1, partition: -1 }[tool];
   if (isEnough) takeTool(tool, pressed, {});

@@ -25,7 +25,7 @@ import { titleOfAction } from '../controls/controls-of.ts';
 import type { FaultTool } from '../offers/tool-offers.ts';
 import styles from './tool-bar.module.css';
 
-/** *Pause* alone is the name of the button that halts time, so two tools have a longer `label`. */
+/** Two tools have a longer accessible `label`, because *Pause* alone is the name of the playback button. */
 const TOOLS: readonly { readonly tool: FaultTool; readonly Icon: LucideIcon; readonly label?: string }[] = [
   { tool: 'crash', Icon: Zap, label: strings.crashAProcess },
   { tool: 'pause', Icon: Snowflake, label: strings.pauseAProcess },
@@ -34,8 +34,8 @@ const TOOLS: readonly { readonly tool: FaultTool; readonly Icon: LucideIcon; rea
   { tool: 'partition', Icon: Scissors },
 ];
 
-/** Longer titles, all together, need the room of their icons on a laptop. */
-const ROOM_FOR_ICONS = 30;
+/** If the titles together have more characters than this, their icons do not fit on a laptop screen. */
+const MAX_TITLES_LENGTH_WITH_ICONS = 30;
 
 export function Bar({ actions, children, ...bar }: ComponentProps<'fieldset'> & { readonly actions: ReactNode }) {
   return (
@@ -52,20 +52,20 @@ interface ActionButtonsProps {
   readonly onPress?: (action: ControlAction) => void;
 }
 
-/** The page knows no protocol: each declares its own actions. */
+/** The topic's actions, which each protocol declares itself. */
 export function ActionButtons({ run, actions, onPress }: ActionButtonsProps) {
-  const isLong = actions.map((action) => titleOfAction(run, action)).join('').length > ROOM_FOR_ICONS;
+  const isLong = actions.map((action) => titleOfAction(run, action)).join('').length > MAX_TITLES_LENGTH_WITH_ICONS;
   return (
     <fieldset className={styles.topic} aria-label={topicActions} data-long={isLong}>
       {actions.map((action, place) => {
         const Icon = iconOf(action);
         return (
           <button
-            // biome-ignore lint/suspicious/noArrayIndexKey: an action is its place
+            // biome-ignore lint/suspicious/noArrayIndexKey: actions are identified by position
             key={place}
             type="button"
             lang={action.title === undefined ? undefined : langOf(`protocol:${run.protocol.id}`)}
-            // After a click it gives up the focus, so that Space pauses the run and does not act again.
+            // Drop the focus after a click, so that Space pauses the run instead of repeating the action.
             onPointerUp={({ currentTarget }) => currentTarget.blur()}
             // A double click is one press.
             onClick={({ detail }) => (detail === 0 || detail % 2 === 1) && onPress?.(action)}

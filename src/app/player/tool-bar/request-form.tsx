@@ -1,4 +1,4 @@
-/** A write or a read with a key, a value and a client of one's own. The form stays open for the next one. */
+/** A form for a write or a read with a chosen key, value and client. It stays open for the next request. */
 
 import { type FormEvent, useState } from 'react';
 import { send } from '#strings/popover.ts';

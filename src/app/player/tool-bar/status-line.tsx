@@ -1,4 +1,7 @@
-/** Above the actions: the process that they are aimed at, or what the latest one waits for. Either can be taken back. */
+/**
+ * The line above the actions. It names the selected process, which the actions apply to, or says what the latest action
+ * is waiting for. Its button clears the selection or cancels that action.
+ */
 import { useMemo } from 'react';
 import { remove } from '#strings/faults.ts';
 import * as strings from '#strings/topic-controls.ts';

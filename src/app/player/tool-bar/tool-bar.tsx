@@ -20,7 +20,7 @@ import { StatusLine } from './status-line.tsx';
 
 interface Armed {
   readonly tool: FaultTool | 'request';
-  /** What was pressed before the tool. */
+  /** The processes that were selected before the tool was chosen. */
   readonly first: readonly ProcessId[];
 }
 
@@ -29,9 +29,9 @@ export function ToolBar() {
   const opening = useSession((state) => state.opening);
   const isRecorded = useSession(({ recording }) => recording !== undefined);
   const task = useOpen((open) => (open.lesson?.place === 'end' ? undefined : taskIn(open)));
-  const may = (part: 'workload' | 'faults') => task === undefined || allows(task, part);
+  const mayEdit = (part: 'workload' | 'faults') => task === undefined || allows(task, part);
   const bar = useRef<HTMLFieldSetElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other processes
+  // biome-ignore lint/correctness/useExhaustiveDependencies: disarm the tool when another run opens
   useEffect(() => setArmed(undefined), [opening]);
   const disarm = () => {
     const hasFocus = document.activeElement?.closest('[data-armed]');
@@ -45,8 +45,8 @@ export function ToolBar() {
     setArmed(isDone ? undefined : { tool, first });
   };
   const run = { scenario: useScenario(), protocol: useSession(({ simulation }) => simulation.protocol) };
-  const hasRequests = useOperations().length > 0 && may('workload');
-  const allowed = controlsOf(run).actions.filter((action) => may('request' in action ? 'workload' : 'faults'));
+  const hasRequests = useOperations().length > 0 && mayEdit('workload');
+  const allowed = controlsOf(run).actions.filter((action) => mayEdit('request' in action ? 'workload' : 'faults'));
   const actions = !isRecorded && (
     <>
       <ActionButtons run={run} actions={allowed} onPress={pressAction} />
@@ -55,7 +55,7 @@ export function ToolBar() {
   );
   return (
     <Bar ref={bar} actions={actions} data-tool-bar>
-      {may('faults') && (
+      {mayEdit('faults') && (
         <FaultButtons
           armed={armed?.tool}
           onPress={press}

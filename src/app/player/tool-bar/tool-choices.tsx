@@ -16,15 +16,15 @@ const JUMPS = [10_000, 100_000, 1_000_000, 5_000_000];
 const FASTER = { ppm: 1_000_000 };
 const SLOWER = { ppm: -500_000 };
 
-/** Where no jump of a clock can matter, its tool says so, and offers a change of speed first. */
+/** If no clock jump can affect the run, the clock tool says so and defaults to changing the clock's rate. */
 export function useToolChoices(tool: FaultTool) {
   const [run] = useState(() => session.getState().simulation);
-  const [own, setOwn] = useState<ToolChoices>({});
-  const isUnread = useTask(tool === 'skew' && [run], readsTimeOfDay).value === false;
+  const [userChoices, setUserChoices] = useState<ToolChoices>({});
+  const ignoresTimeOfDay = useTask(tool === 'skew' && [run], readsTimeOfDay).value === false;
   return {
-    choices: { amount: isUnread ? FASTER : { by: usualJump(run.scenario) }, ...own },
-    choose: (change: ToolChoices) => setOwn({ ...own, ...change }),
-    note: isUnread ? strings.noTimeOfDay : undefined,
+    choices: { amount: ignoresTimeOfDay ? FASTER : { by: usualJump(run.scenario) }, ...userChoices },
+    choose: (change: ToolChoices) => setUserChoices({ ...userChoices, ...change }),
+    note: ignoresTimeOfDay ? strings.noTimeOfDay : undefined,
   };
 }
 

@@ -14,12 +14,12 @@ export function keepForOffline(): void {
 
 const DELAY_MS = 2_000;
 const RETRY_MS = 15_000;
-/** Ten minutes. */
+/** Ten minutes of retries. */
 const ATTEMPTS = 40;
 
 /**
- * Firefox ends an installation after a minute, and a lost connection ends it anywhere. Registering again continues it,
- * and does nothing while it is under way.
+ * Retries until the worker controls the page. Firefox aborts an installation after a minute, and any browser does when
+ * the connection is lost. Registering again resumes it, and does nothing while it is still running.
  */
 function register(attempts: number): void {
   const { serviceWorker } = navigator;

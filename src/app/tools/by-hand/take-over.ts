@@ -24,11 +24,11 @@ function takeOver(): void {
   session.pause();
   const { simulation, cursor } = session.getState();
   const { scenario } = simulation;
-  // Only the moves in a puzzle's first hold count, so the player returns there.
-  const game = taskOf(scenario)?.puzzle === undefined ? undefined : holdAt(scenario, 0);
-  const at = game === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, game).at(-1)?.at ?? 0);
-  if (game === undefined) {
-    // The change is in view, and a notice would cover the cards.
+  // In a puzzle only the moves in the first hold count, so return to that hold instead of adding another.
+  const puzzleHold = taskOf(scenario)?.puzzle === undefined ? undefined : holdAt(scenario, 0);
+  const at = puzzleHold === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, puzzleHold).at(-1)?.at ?? 0);
+  if (puzzleHold === undefined) {
+    // No notice: the change is visible, and a notice would cover the cards.
     session.edit((now) => withHold(now, at), strings.takeOver, { says: false });
     if (isSameScenario(session.getState().simulation.scenario, scenario)) return;
   }
@@ -55,7 +55,7 @@ export function makeMove(move: Move, label: string): void {
   playTo(() => scenario, at, label);
 }
 
-/** The move is in view, so only a refusal needs a notice. */
+/** Applies a move and goes to it. The move is visible, so there is a notice only if it is refused. */
 export function playTo(edit: Edit, at: TrueTime, label: string): void {
   const before = session.getState().simulation.scenario;
   session.pause();
@@ -71,7 +71,7 @@ const MOVES_IN_VIEW = 12;
 export function goTo(at: TrueTime): void {
   session.pause(at);
   const { scenario } = session.getState().simulation;
-  // The next move must see what this one has set off.
+  // If this move triggers a staged fault or request, step past that too, so that the next move comes after it.
   if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.met && dueOf(line) === at + 1))
     session.seek(at + 1);
   const hold = holdAt(scenario, at);

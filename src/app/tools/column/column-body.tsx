@@ -1,4 +1,4 @@
-/** The column below its top: the history, the result, one thing to try and the settings, or else the inspector. */
+/** The body of the column. It shows either the inspector, or the history, the result, one try and the settings. */
 
 import { Eraser } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
@@ -25,10 +25,11 @@ export function ColumnBody({ question }: { readonly question: ReactNode }) {
   const isFront = usePage().kind === 'front';
   const isInspecting = tab !== 'guide';
   const inspector = useRef<HTMLElement>(null);
-  const entrance = useRef<HTMLButtonElement>(null);
+  const inspectButton = useRef<HTMLButtonElement>(null);
   const lastTab = useRef(isInspecting ? tab : 'state');
   const wasInspecting = useRef(isInspecting);
-  // On a phone the inspector is below the picture. Moves by hand and a verdict on two events leave the picture in view.
+  // On a phone the inspector is below the picture, so scroll to it. Do not scroll during play by hand or a comparison
+  // of two events, where the picture must stay visible.
   useEffect(() => {
     if (tab === 'guide') return;
     lastTab.current = tab;
@@ -36,10 +37,10 @@ export function ColumnBody({ question }: { readonly question: ReactNode }) {
     const hasVerdict = tab === 'events' && selection?.kind === 'event' && selection.other !== undefined;
     if (tab !== 'hand' && !hasVerdict) inspector.current?.scrollIntoView({ block: 'nearest' });
   }, [tab]);
-  // The button that opens or closes the inspector goes away with its press.
+  // The button that opens or closes the inspector disappears when it is pressed, so move the focus.
   useEffect(() => {
     if (wasInspecting.current !== isInspecting && document.activeElement === document.body)
-      (inspector.current?.querySelector<HTMLElement>('[aria-selected="true"]') ?? entrance.current)?.focus({
+      (inspector.current?.querySelector<HTMLElement>('[aria-selected="true"]') ?? inspectButton.current)?.focus({
         preventScroll: true,
       });
     wasInspecting.current = isInspecting;
@@ -57,7 +58,7 @@ export function ColumnBody({ question }: { readonly question: ReactNode }) {
       {question && <div className={styles.question}>{question}</div>}
       <div className={styles.story} data-answer-room>
         <Guide hasTries={!question} isForNewcomer={isFront}>
-          <button ref={entrance} type="button" title={strings.inspectHint} onClick={inspect}>
+          <button ref={inspectButton} type="button" title={strings.inspectHint} onClick={inspect}>
             {strings.inspect}
           </button>
           <CodeButton />
@@ -103,7 +104,7 @@ function CodeButton() {
   );
 }
 
-/** For a run that the page has prepared. */
+/** The button that undoes all edits. It is shown only if the run began as a gallery run or as the page's own run. */
 function StartOver() {
   const run = useOpen(({ page, pageRun }) => pageRun ?? (page.kind === 'workbench' ? page.gallery : undefined));
   const start = useSession(galleryStart);
@@ -112,7 +113,10 @@ function StartOver() {
   return to && <UndoChanges to={to} />;
 }
 
-/** After a reload the address no longer names the gallery run, but Undo still knows that the edits began there. */
+/**
+ * The gallery run that the edits started from. After a reload the address no longer names it, but the undo history
+ * does.
+ */
 function galleryStart({ past, lineage }: Session): Subject | undefined {
   const first = past.find((step) => rootOf(step.lineage) === rootOf(lineage));
   return first && originOf(first).gallery && !originOf(first).isEdited ? first : undefined;

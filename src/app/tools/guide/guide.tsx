@@ -27,7 +27,7 @@ import { useTries } from './use-guide.ts';
 
 interface GuideProps {
   readonly hasTries?: boolean;
-  /** The claims wait for the first edit. */
+  /** Hides the outcome and its claims until the first edit. */
   readonly isForNewcomer?: boolean;
   /** Buttons beside the tabs. */
   readonly children?: ReactNode;
@@ -41,21 +41,21 @@ const TABS = [
 export function Guide({ hasTries = true, isForNewcomer = false, children }: GuideProps) {
   const notes = useSession((state) => state.simulation.scenario.notes);
   const veil = useVeil();
-  // A warning tells how the run goes on.
+  // A warning reveals what happens later, so it is hidden while there is a veil.
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
   const hasAnswer = useHasAnswer();
   const isOwnEdit = useIsOwnEdit();
   const isEdited = useIsEdited();
-  // A try and a famous failure have their own way to the result.
+  // A try and a famous failure have their own controls that lead to the result, so they need no skip button.
   const isTried = useSession(({ past }) => past.at(-1)?.tried !== undefined);
-  // After an edit of one's own, its result needs the room of the first try.
-  const featured = isOwnEdit ? 0 : 1;
-  const hasMore = useHasMoreTries(featured) && hasTries;
+  // The first try is shown below the result, except after the user's own edit, whose result needs that space.
+  const featuredCount = isOwnEdit ? 0 : 1;
+  const hasMore = useHasMoreTries(featuredCount) && hasTries;
   const [chosen, setTab] = useState('history');
   const tab = hasMore ? chosen : 'history';
-  // Any edit but a try is followed in the history.
+  // After any edit other than a try, switch to the history.
   const edits = useSession(({ past }) => past.length);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit does
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it must run again after each edit
   useEffect(() => void (isOwnEdit && setTab('history')), [isOwnEdit, edits]);
   return (
     <Tabs.Root className={styles.guide} value={tab} onValueChange={setTab}>
@@ -68,7 +68,7 @@ export function Guide({ hasTries = true, isForNewcomer = false, children }: Guid
         <History className={styles.history} hasBelief />
       </Tabs.Content>
       <Tabs.Content value="tries" className={styles.more} tabIndex={-1}>
-        <TryList from={featured} />
+        <TryList from={featuredCount} />
         <Links />
       </Tabs.Content>
       <div className={styles.result} tabIndex={-1} data-testid="result">
@@ -76,20 +76,20 @@ export function Guide({ hasTries = true, isForNewcomer = false, children }: Guid
         {(isEdited || !isForNewcomer) && <Outcome isBrief={!hasAnswer && !isOwnEdit} />}
         {veil === 'result' && hasTries && !isTried && <SkipButton />}
       </div>
-      {hasTries && <TryList to={featured} />}
+      {hasTries && <TryList to={featuredCount} />}
     </Tabs.Root>
   );
 }
 
-function useHasMoreTries(featured: number): boolean {
+function useHasMoreTries(featuredCount: number): boolean {
   const run = useGalleryRun();
   const hasSheet = useSession(({ simulation }) =>
     simulation.protocol.gallery.some(({ path }) => path.startsWith(BLANK_SHEET)),
   );
-  return useTries().length > featured || run?.beside !== undefined || hasSheet;
+  return useTries().length > featuredCount || run?.beside !== undefined || hasSheet;
 }
 
-/** The last edit is no try. */
+/** Whether the last edit was the user's own, and not a try. */
 function useIsOwnEdit(): boolean {
   const tries = useTries();
   const scenario = useScenario();

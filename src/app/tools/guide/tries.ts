@@ -30,7 +30,7 @@ export interface Try extends Change {
 }
 
 /** Action and outcome are split at the first colon, which is full-width in Chinese. */
-const WORDS = /^(.*?)(?:: |：)(.*)$/;
+const ACTION_AND_OUTCOME = /^(.*?)(?:: |：)(.*)$/;
 
 /** The tries declared in a gallery run's header. */
 export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] {
@@ -38,7 +38,7 @@ export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] 
   return run.tries.flatMap((one) => {
     const after = triedScenario(run, one, catalog);
     if (!before.ok || !after.ok || isSame(before.value, after.value)) return [];
-    const [, action = one.words, outcome = ''] = WORDS.exec(one.words) ?? [];
+    const [, action = one.words, outcome = ''] = ACTION_AND_OUTCOME.exec(one.words) ?? [];
     return [{ action, outcome, question: questionOfTry(one), before: before.value, after: after.value }];
   });
 }
@@ -57,7 +57,10 @@ export function isAsWritten(scenario: Scenario, tries: readonly Try[]): boolean 
   );
 }
 
-/** A try of a gallery run replaces the one before it, so that its outcome is true. The learner's own edits stay. */
+/**
+ * Applies a try. If the run has no other edits, the try replaces the previous try, so that its written outcome is true.
+ * Otherwise it is applied on top of the user's edits.
+ */
 export function scenarioAfter(scenario: Scenario, pressed: Try, tries: readonly Try[]): Scenario {
   const { marks, labels } = scenario;
   return isAsWritten(scenario, tries)
@@ -127,7 +130,7 @@ export function startOfWork({ scenario, trace }: Simulation): TrueTime {
   return 0;
 }
 
-/** Says that a crash which the try adds has an end. undefined: it adds no such crash. */
+/** A note that the process restarts, if the try adds a crash with an end. Otherwise undefined. */
 export function restartNote({ before, after }: Try): string | undefined {
   const endingCrashes = ({ faults }: Scenario) =>
     faults

@@ -9,7 +9,7 @@ import { withShortRuns } from '../../../teach/lesson/whole-runs.ts';
 
 interface Version {
   readonly lesson: Lesson;
-  /** From 0; −1 where there is no step yet. */
+  /** The index of the selected step; −1 if there is no step yet. */
   readonly selected: number;
 }
 
@@ -24,11 +24,11 @@ export interface Draft extends Version {
   /** Undo takes the last of `past`, and Redo the last of `future`. */
   readonly past: readonly Change[];
   readonly future: readonly Change[];
-  /** The last change is typing that the next key continues. */
+  /** The last change came from typing, and the next keystroke is merged into it. */
   readonly isTyping?: boolean;
 }
 
-/** Versions share all that they have in common, so each takes little memory. */
+/** Versions share their unchanged parts, so each takes little memory. */
 const MAX_PAST = 500;
 
 export const EMPTY: Lesson = { title: '', source: '', level: 'first steps', steps: [] };
@@ -44,7 +44,7 @@ export function currentStep(): LessonStep | undefined {
   return draft?.lesson.steps[draft.selected];
 }
 
-/** One change, which Undo takes back. `selected` is the step that is open afterwards. */
+/** Changes the lesson as one undo step. `selected` is the lesson step to select afterwards. */
 export function changeLesson(fields: Partial<Lesson>, selected?: number): void {
   const draft = currentDraft();
   if (draft === undefined) return;
@@ -67,7 +67,7 @@ export function rearrange(steps: readonly LessonStep[], selected: number): void 
   changeLesson({ steps }, Math.min(selected, steps.length - 1));
 }
 
-/** The changes that keys make through this function are one change, until `endTyping`. */
+/** Runs `change` for a keystroke. Consecutive keystrokes are merged into one undo step, until `endTyping`. */
 export function whileTyping(change: () => void): void {
   const earlier = currentDraft();
   change();
@@ -107,7 +107,7 @@ export function moveStep(from: number, to: number): void {
   rearrange(steps.toSpliced(from, 1).toSpliced(to, 0, step), to);
 }
 
-/** The lesson's file. */
+/** The lesson as the text of a lesson file. */
 export function textOf(lesson: Lesson): string {
   return printLesson(withShortRuns(withFreeIds(lesson), galleryPathOf));
 }

@@ -94,8 +94,8 @@ interface StatusProps {
 
 /** Always one line, so that the layout does not shift during typing. */
 function Status({ obstacle, said }: StatusProps) {
-  const kept = useSaveStatus((state) => state.state);
-  const text = said || (kept === 'not saved' ? SAVE_STATUS_TEXTS[kept] : (obstacle ?? SAVE_STATUS_TEXTS[kept]));
+  const saveStatus = useSaveStatus((state) => state.state);
+  const text = said || (saveStatus === 'not saved' ? SAVE_STATUS_TEXTS[saveStatus] : (obstacle ?? SAVE_STATUS_TEXTS[saveStatus]));
   return (
     <span className={`${controls.label} ${controls.line} ${styles.kept}`} role="status" title={text}>
       {text}
@@ -105,7 +105,7 @@ function Status({ obstacle, said }: StatusProps) {
 
 interface ActionsProps {
   readonly draft: Draft;
-  /** It can be tried. */
+  /** The lesson is complete and valid, so it can be tried and shared. */
   readonly ready: boolean;
   readonly onSay: (text: string) => void;
 }
@@ -119,11 +119,11 @@ function Actions({ draft, ready, onSay }: ActionsProps) {
   );
   return (
     <>
-      <Button disabled={past.length === 0} title={strings.undoTheLastChange} onClick={() => travel(undoChange)}>
+      <Button disabled={past.length === 0} title={strings.undoTheLastChange} onClick={() => undoOrRedo(undoChange)}>
         <Undo2 size={14} aria-hidden="true" />
         {strings.undo}
       </Button>
-      <Button disabled={future.length === 0} title={strings.redoTheChange} onClick={() => travel(redoChange)}>
+      <Button disabled={future.length === 0} title={strings.redoTheChange} onClick={() => undoOrRedo(redoChange)}>
         <Redo2 size={14} aria-hidden="true" />
         {strings.redo}
       </Button>
@@ -150,8 +150,8 @@ function Actions({ draft, ready, onSay }: ActionsProps) {
   );
 }
 
-/** The picture follows, if the step that is open afterwards shows something else. */
-function travel(move: () => void): void {
+/** Runs Undo or Redo. If the selected step then has another run or time, the workbench shows that. */
+function undoOrRedo(move: () => void): void {
   const before = currentStep();
   move();
   const step = currentStep();

@@ -19,7 +19,7 @@ import styles from './lesson-editor.module.css';
 
 type TextField = HTMLInputElement | HTMLTextAreaElement;
 
-/** The props of a field whose typing is one change for Undo, until the field is left or some text is selected. */
+/** Props for a text field. Typing in it is one undo step, until the field loses the focus or some text is selected. */
 export function typing(value: string, onChange: (value: string) => void) {
   return {
     value,
@@ -52,7 +52,7 @@ export function Line({ name, value, onChange }: LineProps) {
 const READERS = { condition: readCondition, event: readEvent, value: readValue } as const;
 
 interface QueryLineProps extends LineProps {
-  /** undefined: the value is a name, and no query. */
+  /** undefined: the value is a plain name, not a query. */
   readonly kind: keyof typeof READERS | undefined;
   /** What is wrong with the name. */
   readonly error?: string | undefined;
@@ -60,11 +60,11 @@ interface QueryLineProps extends LineProps {
   readonly list?: string;
 }
 
-/** Shows below the field what is wrong, or else what was understood. docs/lessons.md describes the query language. */
+/** A query field, with an error or a paraphrase of the query below it. docs/lessons.md describes the query language. */
 export function QueryLine({ name, kind, error, list, value, onChange }: QueryLineProps) {
-  const problem = useId();
+  const errorId = useId();
   const read = kind === undefined || value.trim() === '' ? undefined : READERS[kind](value);
-  const wrong = read?.ok === false ? read.error : error;
+  const shownError = read?.ok === false ? read.error : error;
   const run = useWholeRun();
   const { words, warning } = useTask(run && kind && [kind, value, run], meaningOf).last?.value ?? {};
   return (
@@ -75,13 +75,13 @@ export function QueryLine({ name, kind, error, list, value, onChange }: QueryLin
         placeholder={name}
         maxLength={MAX_LINE_LENGTH}
         list={list}
-        aria-invalid={wrong !== undefined}
-        aria-describedby={wrong === undefined ? undefined : problem}
+        aria-invalid={shownError !== undefined}
+        aria-describedby={shownError === undefined ? undefined : errorId}
         {...typing(value, onChange)}
       />
-      {wrong !== undefined && (
-        <span id={problem} className={controls.error}>
-          {wrong}
+      {shownError !== undefined && (
+        <span id={errorId} className={controls.error}>
+          {shownError}
         </span>
       )}
       {read?.ok && (warning ? <InputWarning text={warning} /> : <ReadAs words={words} />)}

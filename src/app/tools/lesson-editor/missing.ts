@@ -21,7 +21,7 @@ function unknownNameIn(lesson: Lesson): string | undefined {
   return undefined;
 }
 
-/** Why nobody could press the right answer, if it is a name that the step's run does not have. */
+/** An error message if the right answer names a process or a link that the step's run does not have. */
 export function unknownName({ pick, answer }: PickQuestion, run: NamedRun): string | undefined {
   if (pick === 'event' || isEmpty(answer) || !isName(answer) || pressNamed(pick, answer, run)) return undefined;
   const ids = [...run.scenario.processes, ...run.scenario.clients];
@@ -61,8 +61,8 @@ function missingInQuestion(question: Question): string | undefined {
   const empty = question.choices.findIndex(({ text }) => isEmpty(text));
   if (empty >= 0) return strings.choice(empty + 1);
   if (question.choices.every(({ right }) => right === undefined)) return strings.itsRightAnswer;
-  const unruled = question.choices.findIndex(({ right }) => typeof right === 'string' && isEmpty(right));
-  return unruled < 0 ? undefined : strings.choiceIsRightWhen(unruled + 1);
+  const withoutCondition = question.choices.findIndex(({ right }) => typeof right === 'string' && isEmpty(right));
+  return withoutCondition < 0 ? undefined : strings.choiceIsRightWhen(withoutCondition + 1);
 }
 
 function missingInTask({ goal, solved }: Task): string | undefined {

@@ -85,7 +85,7 @@ export function QuestionForm({ step, onChange: onStep }: StepProps) {
 function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
   const name = useId();
   const { choices } = question;
-  const byRun = choices.some(({ right }) => typeof right === 'string');
+  const isDecidedByRun = choices.some(({ right }) => typeof right === 'string');
   const set = (next: readonly Choice[]) => onChange({ ...question, choices: next });
   const change = (place: number, by: Partial<Choice>) =>
     set(choices.map((choice, index) => (index === place ? { ...choice, ...by } : choice)));
@@ -94,7 +94,7 @@ function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
       {choices.map((choice, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: choices are identified by position here
         <div key={index} className={styles.choice}>
-          {!byRun && (
+          {!isDecidedByRun && (
             <input
               type="radio"
               name={name}
@@ -113,7 +113,7 @@ function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
               onClick={() => set(choices.toSpliced(index, 1))}
             />
           )}
-          {byRun && (
+          {isDecidedByRun && (
             <QueryLine
               kind="condition"
               name={strings.choiceIsRightWhen(index + 1)}
@@ -127,14 +127,14 @@ function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
       <div className={controls.row}>
         <Button
           disabled={choices.length >= MAX_CHOICES}
-          onClick={() => set([...choices, byRun ? { text: '', right: '' } : { text: '' }])}
+          onClick={() => set([...choices, isDecidedByRun ? { text: '', right: '' } : { text: '' }])}
         >
           <Plus size={14} aria-hidden="true" />
           {strings.addAChoice}
         </Button>
         <Checkbox
           className={controls.hint}
-          checked={byRun}
+          checked={isDecidedByRun}
           onChange={(checked) => set(withRunDeciding(choices, checked))}
         >
           {strings.theRunDecidesWhichAnswer}
@@ -149,11 +149,11 @@ function withCorrectChoice(choices: readonly Choice[], place: number): readonly 
   return choices.map(({ right: _, ...choice }, index) => (index === place ? { ...choice, right: true } : choice));
 }
 
-/** The field has the names of the picture. The lesson keeps their ids, which are the same in every language. */
+/** The field shows display names, as the picture does. The lesson stores ids, which are the same in every language. */
 function Answer({ question, run, onChange }: FormProps<PickQuestion> & { readonly run: NamedRun }) {
   const { pick, answer } = question;
   const selection = useSession((state) => state.selection);
-  const now = selection === undefined ? '' : selected(pick);
+  const selectedAnswer = selection === undefined ? '' : selected(pick);
   const [typed, setTyped] = useState<string>();
   const idOf = (text: string) => (pick === 'event' ? undefined : pressNamed(pick, text, run));
   const isTyped = typed !== undefined && (idOf(typed) ?? typed) === answer;
@@ -171,9 +171,9 @@ function Answer({ question, run, onChange }: FormProps<PickQuestion> & { readonl
         }}
       />
       <Button
-        disabled={now === ''}
+        disabled={selectedAnswer === ''}
         title={strings.selectTheRight(pick)}
-        onClick={() => onChange({ ...question, answer: now })}
+        onClick={() => onChange({ ...question, answer: selectedAnswer })}
       >
         {strings.useTheSelected(pick)}
       </Button>

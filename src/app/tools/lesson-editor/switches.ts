@@ -1,4 +1,4 @@
-/** The form's switches. What one of them hides is set aside, and returns when it is switched back. */
+/** The form's switches. A value that a switch hides is kept, and is restored when the user switches back. */
 import type { Choice, LessonStep, Look, PickQuestion, Question, Task } from '../../../teach/lesson/lesson.ts';
 
 export type QuestionKind = 'none' | 'choices' | PickQuestion['pick'];
@@ -19,7 +19,9 @@ export function kindOf(question: Question | undefined): QuestionKind {
   return question === undefined ? 'none' : 'choices' in question ? 'choices' : question.pick;
 }
 
-/** All kinds share the question's text and reason. `answer` is the right press of a new question. */
+/**
+ * Changes the kind of question, and keeps its text and reason. `answer` is the right answer for a new pick question.
+ */
 export function withKind({ question, hiddenTime, ...step }: DraftStep, kind: QuestionKind, answer: string): DraftStep {
   const all = [...(question === undefined ? [] : [question]), ...(step.hiddenQuestions ?? [])];
   const hiddenQuestions = all.filter((one) => kindOf(one) !== kind);

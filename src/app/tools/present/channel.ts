@@ -1,16 +1,19 @@
-/** The channel between one tab's presentation and its window of notes. */
+/** The channel between one tab's presentation and its speaker notes window. */
 import { newId } from '../../base/browser/new-id.ts';
 
-/** The window of notes has it in its address. */
+/** The id of this presentation. The notes window receives it in its address. */
 export const PRESENTATION: string = new URLSearchParams(location.search).get('notes') ?? nameWindow();
 
 export function openChannel(): BroadcastChannel {
   return new BroadcastChannel(`lightcone.presenter.${PRESENTATION}`);
 }
 
-/** The name survives a reload, so the notes stay connected. A duplicated tab has it too, and needs its own. */
+/**
+ * Keeps the id in `window.name`, which survives a reload, so that the notes stay connected. A duplicated tab inherits
+ * the name, so any other kind of navigation gets a new id.
+ */
 function nameWindow(): string {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]; // as asked for
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]; // by entry type
   if (navigation?.type !== 'reload' || window.name === '') window.name = newId();
   return window.name;
 }

@@ -1,4 +1,4 @@
-/** Changes a rule's expression: by a usual mistake, by typing, or by pressing its words. */
+/** The editor for a rule's expression. The user can pick a common mistake, type, or insert words with buttons. */
 
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import * as strings from '#strings/rules.ts';
@@ -24,7 +24,7 @@ interface RuleEditorProps {
   readonly process: ProcessId | undefined;
   readonly onChoose: (process: ProcessId | undefined) => void;
   readonly onType: (text: string) => void;
-  /** With a valid text, or with none to cancel. */
+  /** Called with a valid expression to apply it, or without one to cancel. */
   readonly onFinish: (text?: string) => void;
 }
 
@@ -39,7 +39,7 @@ export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: 
   const [wasTried, setTried] = useState(false);
   const read = readRule(text, rule);
   const problem = wasTried && !read.ok ? read.error : '';
-  // The editor takes the place of the button that opened it.
+  // The editor replaces the button that opened it, so it takes over the focus.
   useEffect(() => {
     if (document.activeElement === document.body) field.current?.focus();
     field.current?.setSelectionRange(0, field.current.value.length);
@@ -50,12 +50,12 @@ export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: 
     event.preventDefault();
     apply();
   };
-  const remember = ({ selectionStart, selectionEnd }: HTMLTextAreaElement) => {
+  const rememberSelection = ({ selectionStart, selectionEnd }: HTMLTextAreaElement) => {
     selection.current = [selectionStart, selectionEnd];
   };
   const insert = (word: string) => {
     const area = present(field.current, 'field');
-    if (document.activeElement === area) remember(area);
+    if (document.activeElement === area) rememberSelection(area);
     const [start, end] = selection.current;
     const gap = /[^\s(]$/.test(text.slice(0, start)) ? ' ' : '';
     area.setRangeText(`${gap}${word} `, start, end, 'end');
@@ -65,7 +65,7 @@ export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: 
   };
   return (
     <>
-      <Owner process={process} onChoose={onChoose} />
+      <ProcessSelect process={process} onChoose={onChoose} />
       <textarea
         ref={field}
         className={controls.field}
@@ -79,7 +79,7 @@ export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: 
         value={text}
         onChange={({ target }) => onType(target.value)}
         onKeyDown={onKeyDown}
-        onBlur={({ target }) => remember(target)}
+        onBlur={({ target }) => rememberSelection(target)}
       />
       <p id={id} role="alert" lang="en" className={controls.error}>
         {problem}
@@ -92,12 +92,12 @@ export function RuleEditor({ rule, text, process, onChoose, onType, onFinish }: 
         <ManualLink page="changing-rules" />
       </div>
       <Mistakes rule={rule} onPick={onFinish} />
-      <Words rule={rule} onPress={insert} />
+      <WordButtons rule={rule} onPress={insert} />
     </>
   );
 }
 
-function Owner({ process, onChoose }: Pick<RuleEditorProps, 'process' | 'onChoose'>) {
+function ProcessSelect({ process, onChoose }: Pick<RuleEditorProps, 'process' | 'onChoose'>) {
   const { processes, clients } = useSimulation().scenario;
   const named = useNames();
   const everyone = [...processes, ...clients].map((id) => ({ id, title: alone(named(id)) }));
@@ -127,7 +127,7 @@ function Mistakes({ rule, onPick }: { readonly rule: RuleDefinition; readonly on
   );
 }
 
-function Words({ rule, onPress }: { readonly rule: RuleDefinition; readonly onPress: (word: string) => void }) {
+function WordButtons({ rule, onPress }: { readonly rule: RuleDefinition; readonly onPress: (word: string) => void }) {
   const word = (text: string) => (
     <button key={text} type="button" className={suggestions.word} onClick={() => onPress(text)}>
       {text}

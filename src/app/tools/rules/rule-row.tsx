@@ -1,4 +1,4 @@
-/** One rule of the listing: its sentence and, when open, its expression with the values of a decision. */
+/** One rule in the list: its sentence and, when open, its expression with the values from one decision. */
 
 import { useRef } from 'react';
 import * as strings from '#strings/rules.ts';
@@ -27,7 +27,7 @@ import { useRuleEdit } from './use-rule-edit.ts';
 
 interface RuleRowProps {
   readonly rule: RuleDefinition;
-  /** The expression that a line or a flaw puts in its place. */
+  /** The expression that replaces the original, set by a scenario line or a flaw. undefined: the rule is unchanged. */
   readonly changed: string | undefined;
   readonly decision: Decision | undefined;
   readonly isOpen: boolean;
@@ -38,8 +38,8 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
   const { trace, protocol, scenario } = useSimulation();
   const heading = useRef<HTMLButtonElement>(null);
   const { draft, owner, edit, type, finish } = useRuleEdit(rule, () => heading.current?.focus());
-  const own = ruleLines(scenario).filter(({ id, process }) => id === rule.id && process !== undefined);
-  const decidingLine = own.find(({ process }) => process === decision?.process);
+  const processLines = ruleLines(scenario).filter(({ id, process }) => id === rule.id && process !== undefined);
+  const decidingLine = processLines.find(({ process }) => process === decision?.process);
   return (
     <div className={styles.rule} data-rule={rule.id} data-open={isOpen} data-refuses={decision?.result === false}>
       <button
@@ -55,8 +55,8 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
         <Expression rule={rule} changed={changed} decision={decidingLine ? undefined : decision} />
       )}
       {changed !== undefined && <InputWarning text={ruleWarning(changed, rule, protocol)} />}
-      {own.map((line) => (
-        <OwnLine
+      {processLines.map((line) => (
+        <ProcessOverride
           key={line.process}
           {...{ rule, line }}
           decision={line === decidingLine ? decision : undefined}
@@ -79,7 +79,7 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
           {draft === undefined ? (
             <Actions
               {...{ rule, changed, decision }}
-              onChange={() => edit(changed === undefined ? own[0]?.process : undefined)}
+              onChange={() => edit(changed === undefined ? processLines[0]?.process : undefined)}
               onSet={(text) => finish(undefined, text)}
             />
           ) : (
@@ -98,13 +98,13 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
   );
 }
 
-interface OwnLineProps extends Pick<RuleRowProps, 'rule' | 'decision'> {
+interface ProcessOverrideProps extends Pick<RuleRowProps, 'rule' | 'decision'> {
   readonly line: RuleLine;
   readonly onRestore: (() => void) | undefined;
 }
 
-/** The expression that one process has in place of the others'. */
-function OwnLine({ rule, line: { process = '', text }, decision, onRestore }: OwnLineProps) {
+/** The expression of a rule that was changed for one process only. */
+function ProcessOverride({ rule, line: { process = '', text }, decision, onRestore }: ProcessOverrideProps) {
   const name = useNames()(process);
   const { protocol } = useSimulation();
   const isAsked = useUi((state) => state.asking !== undefined);

@@ -11,7 +11,7 @@ import { chooseRule } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { closeEditor, draftKey, openEditor, typeRule, useRuleDrafts } from './drafts.ts';
 
-/** Wherever a process is undefined, the edit is for all of them. */
+/** In all of these members, an undefined process means all processes. */
 interface RuleEdit {
   /** undefined: the editor is closed. */
   readonly draft: string | undefined;
@@ -19,7 +19,7 @@ interface RuleEdit {
   /** Opens the editor for this process. A text that has been typed stays. */
   edit(process: ProcessId | undefined): void;
   type(text: string): void;
-  /** With a valid text, or with none to cancel. */
+  /** Closes the editor and applies `text`, which must be valid. Without `text`, it cancels the edit. */
   finish(process: ProcessId | undefined, text?: string): void;
 }
 

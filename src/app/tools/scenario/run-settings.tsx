@@ -1,4 +1,4 @@
-/** The menu of the strip: the ends of the run, speed, zoom, labels and the system model. */
+/** The strip's menu: jumps to the start and the end, speed, zoom, message labels and the system model. */
 
 import { ChevronFirst, ChevronLast, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';

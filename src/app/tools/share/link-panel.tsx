@@ -33,7 +33,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
   const [keepsLanguage, setKeepsLanguage] = useState(false);
   if (!address.ok) return <NoAddress reason={address.error} isRun={lesson === undefined} />;
   const link = sharedAddress(address.value, keepsLanguage ? `?lang=${LANGUAGE}` : '');
-  const promise = lesson === undefined ? strings.linkOpensThisRun : strings.linkOpensThisLesson;
+  const explanation = lesson === undefined ? strings.linkOpensThisRun : strings.linkOpensThisLesson;
   return (
     <div className={styles.panel}>
       <CopyField name={strings.link} action={strings.copyLink} text={link} testId="link" />
@@ -41,7 +41,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
         <SelectField {...select} />
         <KeepLanguage value={keepsLanguage} onChange={setKeepsLanguage} />
       </div>
-      {lesson === undefined && <Words />}
+      {lesson === undefined && <TitleAndQuestion />}
       <div className={styles.beside}>
         <div className={styles.preview}>
           {/* The preview loads every kind of figure, so the link is painted first. */}
@@ -55,13 +55,13 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
         </div>
         <LinkCode link={link} />
       </div>
-      <p className={controls.hint}>{location.protocol === 'file:' ? strings.openedFromDisk : promise}</p>
+      <p className={controls.hint}>{location.protocol === 'file:' ? strings.openedFromDisk : explanation}</p>
     </div>
   );
 }
 
 /** The title is saved with the run. The question is only in the link. */
-function Words() {
+function TitleAndQuestion() {
   const { question: asked = '', typed: question = asked } = useLinkQuestion();
   const title = useSession(({ simulation }) => listedTitle(simulation.scenario, simulation.protocol));
   return (

@@ -26,23 +26,23 @@ interface PictureDownloadsProps {
   readonly shared: SharedPicture | undefined;
   readonly figure: string;
   readonly isBlank: boolean;
-  /** The files carry the run, and the Markdown links to it. */
+  /** Whether the run is embedded in the files, and linked from the Markdown. */
   readonly hasRun: boolean;
 }
 
 const TYPES = { svg: 'image/svg+xml', png: 'image/png', pdf: 'application/pdf', tex: 'application/x-tex' } as const;
 const MARKDOWN = 'Markdown';
-/** In characters: the run's part of a file name, and a list in a warning. */
-const LONGEST = { name: 40, list: 80 } as const;
+/** Maximum lengths in characters: the run's title in a file name, and a list in a warning. */
+const MAX_LENGTH = { name: 40, list: 80 } as const;
 
 export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDownloadsProps) {
   const [hasMarkdown, setHasMarkdown] = useState(false);
   const title = (figure === DIAGRAM_FIGURE && shared?.picture.title) || nameOfRun();
-  const name = fileName(`${[...title].slice(0, LONGEST.name).join('')} ${isBlank ? 'blank' : figure}`);
+  const name = fileName(`${[...title].slice(0, MAX_LENGTH.name).join('')} ${isBlank ? 'blank' : figure}`);
   const maker = (format: PictureFormat) =>
     shared && (() => fileOf(shared.picture, format, hasRun ? { ...shared.run, view: shared.view } : undefined));
   const svg = maker('svg');
-  const ofDiagram = [
+  const diagramDownloads = [
     { label: 'TikZ', make: maker('tex') },
     { label: 'PowerPoint', make: shared && (() => deckOf(shared.picture)) },
   ];
@@ -50,7 +50,7 @@ export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDow
     { label: 'SVG', make: svg },
     { label: 'PNG', make: maker('png') },
     { label: 'PDF', make: maker('pdf') },
-    ...(figure === DIAGRAM_FIGURE ? ofDiagram : []),
+    ...(figure === DIAGRAM_FIGURE ? diagramDownloads : []),
     { label: MARKDOWN, make: svg && (() => svg().finally(() => setHasMarkdown(true))) },
   ];
   return (
@@ -67,7 +67,7 @@ export async function fileOf(
   carried: CarriedRun | undefined,
 ): Promise<MadeFile> {
   const { bytes, missing, refused = [] } = await pictureBytes(picture, format, carried);
-  const list = (texts: readonly string[]) => abridged(texts.join(' '), LONGEST.list);
+  const list = (texts: readonly string[]) => abridged(texts.join(' '), MAX_LENGTH.list);
   const warning = joined([
     missing.length > 0 && strings.texLacks(list(missing)),
     refused.length > 0 && strings.texRefused(list(refused)),
@@ -81,7 +81,7 @@ export async function deckOf(picture: PictureFile): Promise<MadeFile> {
 }
 
 interface CopyImageProps {
-  /** What `make` draws. “Copied” goes when it changes. */
+  /** The thing that `make` draws. The label “Copied” is reset when it changes. */
   readonly subject: unknown;
   readonly make: (() => Promise<MadeFile>) | undefined;
 }

@@ -40,11 +40,11 @@ export function usePicture({ figure, theme }: Style, switches: PictureSwitches):
   ).value;
 }
 
-/** The run as it was when it had reached the playhead. A moment of a long run need not wait for the end. */
+/** The run as soon as it is computed up to the playhead, so that a picture of a long run need not wait for its end. */
 function useRunToPlayhead(): Simulation | undefined {
   const [run, setRun] = useState<Simulation>();
-  const isThere = useWithPlayhead((state) => !isCatchingUp(state));
-  if (isThere && run === undefined) setRun(session.getState().simulation);
+  const hasReachedPlayhead = useWithPlayhead((state) => !isCatchingUp(state));
+  if (hasReachedPlayhead && run === undefined) setRun(session.getState().simulation);
   return run;
 }
 
@@ -73,7 +73,10 @@ function* draw(run: Simulation, options: PictureOptions): Pieces<SharedPicture> 
   };
 }
 
-/** A scene has the processes and places of the screen. If it is the one on the screen, it has its size too. */
+/**
+ * Options that give an exported scene the same processes and positions as on the screen. If it is the figure that is
+ * currently shown, it also gets the same size.
+ */
 function sceneOnScreen(figure: string | undefined): PictureOptions {
   const stage = document.querySelector<HTMLElement>('[data-main-stage="true"]');
   const size =

@@ -1,4 +1,4 @@
-/** Where a link or a frame opens: at the beginning, at a moment of the run, or at a step of the lesson. */
+/** Where a link or an embedded frame opens: at the beginning, at a moment of the run, or at a step of the lesson. */
 
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/share.ts';
@@ -20,7 +20,7 @@ interface Start {
   readonly select: SelectFieldProps<string>;
 }
 
-/** `isAtPlayhead`: a run opens there until the user chooses another place. With a question it opens paused. */
+/** `isAtPlayhead`: the default start is the playhead. A link with a question always opens paused. */
 export function useStart(shared: SharedLesson | undefined, view: string | undefined, isAtPlayhead: boolean): Start {
   const { question = '', asked = '' } = useSharedQuestion();
   const scenario = useSession(({ simulation }) => simulation.scenario);

@@ -2,8 +2,8 @@ import { digestOf } from './build.ts';
 import { download } from './download.ts';
 import { BUILD, CACHE_NAME } from './scope.ts';
 
-/** Files that are fetched at once: as many as a browser asks of one host. One by one, the round trips take minutes. */
-const AT_ONCE = 6;
+/** A browser's usual limit of connections to one host. Fetching the files one by one would take minutes. */
+const PARALLEL_DOWNLOADS = 6;
 /** The pause after each file, so that a run plays smoothly meanwhile. */
 const PAUSE_MS = 10;
 
@@ -20,11 +20,11 @@ export async function fillCache(): Promise<void> {
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }
   };
-  const results = await Promise.allSettled(Array.from({ length: AT_ONCE }, fill));
+  const results = await Promise.allSettled(Array.from({ length: PARALLEL_DOWNLOADS }, fill));
   for (const result of results) if (result.status === 'rejected') throw result.reason;
 }
 
-/** The page registers `sw.js?lang=es`. */
+/** Whether the file has the texts of a language other than the one in the worker's URL, such as `sw.js?lang=es`. */
 function isOtherLanguage(file: string): boolean {
   const language = /language\.([^.]+)\.texts/.exec(file)?.[1];
   return language !== undefined && language !== new URLSearchParams(location.search).get('lang');
