@@ -68,5 +68,11 @@ export function* runAfterEdit(simulation: Simulation, before: Scenario, isTask =
   // Do not extend the workload if the edit changed it, because that would overwrite the user's request.
   const extendsWorkload = !isTask && isSame(asWritten(before).workload, asWritten(scenario).workload);
   // Do not extend the run for a drawing inside it, because the diagram would change its scale while the user draws.
-  return yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, extendsWorkload, sourceOf(before).duration);
+  return yield* settledRun(
+    simulation,
+    at,
+    isDrawing && at < reached ? 0 : last,
+    extendsWorkload,
+    sourceOf(before).duration,
+  );
 }

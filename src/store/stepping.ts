@@ -57,8 +57,8 @@ function* adjacentTime(session: SessionStore, start: SessionNow, direction: 1 | 
 }
 
 /**
- * Goes to `keyAt` or else to the run's key moment, and returns that time, unless the user acts first. `shows`: the width
- * of the timeline's view.
+ * Goes to `keyAt` or else to the run's key moment, and returns that time, unless the user acts first. `shows` is the
+ * length of time that the timeline shows.
  */
 export function* seekKeyMoment(session: SessionStore, shows?: Micros, keyAt?: TrueTime): Pieces<TrueTime | undefined> {
   const start = session.getState();

@@ -27,7 +27,10 @@ export function Notices() {
   const [first, setFirst] = useState<Scenario>();
   // Load `ChangesNotice` only after a new edit, not for an undo history that the page opened with.
   useEffect(
-    () => session.subscribe((now, old) => isUndoStepChange(now, old) && setFirst((known) => known ?? now.past.at(-1)?.scenario)),
+    () =>
+      session.subscribe(
+        (now, old) => isUndoStepChange(now, old) && setFirst((known) => known ?? now.past.at(-1)?.scenario),
+      ),
     [],
   );
   const [hidden, setHidden] = useState(notice);

@@ -60,7 +60,10 @@ export function drag(state: SessionData, event: EditEvent): Change {
   // Rewind from the previous move's run, whose keyframes are closer to the change.
   const [rewound] = rewind(shownRun(state), changed.value, DRAG_KEYFRAME_WORK);
   const horizon = dragHorizon({ ...state, simulation: rewound });
-  return withPlayheadAtPress(state, event, { draft: computeEagerly(state, rewound, horizon, EAGER_SHOWN_MS), cursorBeforeDrag });
+  return withPlayheadAtPress(state, event, {
+    draft: computeEagerly(state, rewound, horizon, EAGER_SHOWN_MS),
+    cursorBeforeDrag,
+  });
 }
 
 /** The playhead's time after the edit. It moves to a press that takes effect just ahead of it. */
@@ -108,7 +111,8 @@ export function edit(state: SessionData, event: EditEvent): Result<Change, Notic
     pausesAtEnd: isExact,
     ...afterEdit(state, simulation, label, { ...event, pressed, lineage: event.lineage ?? lineage }),
     ...clampView(simulation, state),
-    notice: says === undefined ? editNotice(state.notice, simulation, label, replacedFrom) : customNotice(state.notice, says),
+    notice:
+      says === undefined ? editNotice(state.notice, simulation, label, replacedFrom) : customNotice(state.notice, says),
     ...((deselects === true || (deselects && state.selection?.kind === deselects)) && NOTHING_SELECTED),
   };
   return ok(withPlayheadAtPress(state, event, edited));

@@ -21,7 +21,10 @@ const open = change<'open'>((state, { run, at, shows, recording }) => ({
   opening: state.opening + 1,
 }));
 
-const stateBeforeEdit = (state: SessionData) => ({ before: state.simulation.scenario, cursor: cursorBeforeEdit(state) });
+const stateBeforeEdit = (state: SessionData) => ({
+  before: state.simulation.scenario,
+  cursor: cursorBeforeEdit(state),
+});
 
 const applyEdit = chart.enqueueActions(({ context, event, enqueue }) => {
   assert(event.type === 'edit', 'an edit');

@@ -64,7 +64,10 @@ export const timeRegion = chart.createStateConfig({
       { guard: mayPlay, target: '#resting', actions: [change<'start'>((_, { options }) => options), startPlaying] },
       { actions: change<'start'>((_, { options }) => options) },
     ],
-    playFrom: [{ guard: mayPlay, target: '#resting', actions: [seekToTarget, startPlaying] }, { actions: seekToTarget }],
+    playFrom: [
+      { guard: mayPlay, target: '#resting', actions: [seekToTarget, startPlaying] },
+      { actions: seekToTarget },
+    ],
     step: {
       description: '(Next)',
       target: '#stepping',
@@ -98,7 +101,11 @@ export const timeRegion = chart.createStateConfig({
         byLab: {
           id: 'byLab',
           on: {
-            edited: { description: '(a press)', guard: ({ context, event }) => resumesPlayback(context, event), ...playEdit },
+            edited: {
+              description: '(a press)',
+              guard: ({ context, event }) => resumesPlayback(context, event),
+              ...playEdit,
+            },
           },
         },
         /** A pause by the user. Edits do not end it; the playback controls do. */
@@ -119,7 +126,12 @@ export const timeRegion = chart.createStateConfig({
       tags: 'playing',
       on: {
         frame: [
-          { description: '(at the result)', guard: shouldPause, target: '#byLab', actions: [advance, change(endNotice)] },
+          {
+            description: '(at the result)',
+            guard: shouldPause,
+            target: '#byLab',
+            actions: [advance, change(endNotice)],
+          },
           {
             description: '(at a moment)',
             guard: ({ context, event }) => restsAt(context, event.to),

@@ -213,7 +213,8 @@ interface ElementsProps {
 /** From back to front. */
 function Elements({ input, picture, layer, crossed }: ElementsProps) {
   const { frame, scale, cards, links, flights, focus } = picture;
-  const messageKeyOf = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
+  const messageKeyOf = ({ message }: Pick<(typeof focus)[number], 'message'>) =>
+    message && keyOf(messageTarget(message));
   return (
     <g transform={`scale(${scale}) translate(${-frame.x} ${-frame.y})`} strokeLinecap="round" strokeLinejoin="round">
       <g>{drawn(picture.ground)}</g>
@@ -225,7 +226,8 @@ function Elements({ input, picture, layer, crossed }: ElementsProps) {
         {drawn([...picture.pointers, ...focus.flatMap(({ arrow, progress }) => (progress === undefined ? arrow : []))])}
       </g>
       {flights.map(
-        (element) => element.arrow.length > 0 && <FlightArrow key={messageKeyOf(element)} element={element} layer={layer} />,
+        (element) =>
+          element.arrow.length > 0 && <FlightArrow key={messageKeyOf(element)} element={element} layer={layer} />,
       )}
       {focus.map(
         (element) =>

@@ -137,7 +137,7 @@ function useTicks(
   return useGrown(
     (before?: { readonly scale: TimeScale; readonly duration: number; readonly ticks: readonly Tick[] }) => {
       if (before?.scale === scale && before.duration === duration) return before;
-      const landmarks = excerpt ? [...excerpt.moments, ...faults.slice(-MAX_DATED)].map(({ at }) => at) : [];
+      const landmarks = excerpt ? [...excerpt.moments, ...faults.slice(-MAX_FAULT_TICKS)].map(({ at }) => at) : [];
       const ends = axis?.folds.flatMap(({ from, to }) => [to, from]) ?? [];
       return { scale, duration, ticks: hasTimes ? ticksOf(scale, duration, [...landmarks, ...ends]) : [] };
     },

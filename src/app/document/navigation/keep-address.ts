@@ -69,7 +69,8 @@ export function keepAddress(): () => void {
     keepUndo();
   };
   // Retry saving on return: the user may have freed storage in another tab, and come back only to close this one.
-  const onVisibilityChange = () => (document.hidden ? savePlaceAndUndo() : notSaved.getState().reason === 'full' && void saveAgain());
+  const onVisibilityChange = () =>
+    document.hidden ? savePlaceAndUndo() : notSaved.getState().reason === 'full' && void saveAgain();
   addEventListener('visibilitychange', onVisibilityChange);
   addEventListener('pagehide', onLeave);
   addEventListener('pageshow', clearAddressChanges);

@@ -157,7 +157,9 @@ export async function keepRun(content: Content, baseRevision: number, baseText?:
   const keepsId = saved === undefined ? baseRevision === 0 : mayReplace(saved, baseRevision, baseText);
   // A closing page may still write content that `recoverStashed` has already saved.
   const isAlreadySaved = saved?.text === content.text && saved.revision !== baseRevision;
-  const run = isAlreadySaved ? saved : { ...content, id: keepsId ? content.id : newId(), revision: (saved?.revision ?? 0) + 1 };
+  const run = isAlreadySaved
+    ? saved
+    : { ...content, id: keepsId ? content.id : newId(), revision: (saved?.revision ?? 0) + 1 };
   if (!isAlreadySaved) await store.put(run);
   await done;
   const stashed = stashOf(content.id)?.text;
@@ -166,7 +168,11 @@ export async function keepRun(content: Content, baseRevision: number, baseText?:
 }
 
 /** Like `keepRun`, but if the write fails, the run goes to the stash and the page shows a warning. */
-export async function keepOrStash(content: Content, baseRevision: number, baseText: string | undefined): Promise<SavedRun> {
+export async function keepOrStash(
+  content: Content,
+  baseRevision: number,
+  baseText: string | undefined,
+): Promise<SavedRun> {
   try {
     const run = await keepRun(content, baseRevision, baseText);
     if (notSaved.getState().database !== undefined) await recoverStashed();
@@ -236,7 +242,9 @@ async function migrateDrafts(): Promise<void> {
 
 /** With strict durability, the transaction completes only when the data is on disk. */
 async function beginWrite() {
-  const transaction = withHandledRejection((await database()).transaction('runs', 'readwrite', { durability: 'strict' }));
+  const transaction = withHandledRejection(
+    (await database()).transaction('runs', 'readwrite', { durability: 'strict' }),
+  );
   // A frozen tab may block the transaction. Probe it first, so that nothing is written after a timeout.
   await withTimeout(transaction.store.count());
   return transaction;
@@ -246,7 +254,9 @@ async function beginWrite() {
  * Prevents an unhandled rejection. A failed request also rejects `done`, but its caller has already received the error
  * and never awaits `done`.
  */
-function withHandledRejection<Transaction extends { readonly done: Promise<void> }>(transaction: Transaction): Transaction {
+function withHandledRejection<Transaction extends { readonly done: Promise<void> }>(
+  transaction: Transaction,
+): Transaction {
   transaction.done.catch(() => {});
   return transaction;
 }

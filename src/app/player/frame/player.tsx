@@ -137,7 +137,13 @@ function Parts(props: PartsProps) {
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
   const shownSentence = useSentence(sentence, view);
-  const heading = picture ? shownSentence : view.hasDiagram && hasSwitch ? <DiagramBar /> : headingOf(view, shownSentence);
+  const heading = picture ? (
+    shownSentence
+  ) : view.hasDiagram && hasSwitch ? (
+    <DiagramBar />
+  ) : (
+    headingOf(view, shownSentence)
+  );
   const showsManyRuns = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || (width > 0 && <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />);

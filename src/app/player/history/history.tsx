@@ -28,7 +28,7 @@ import { useHistory } from './use-history.ts';
 
 interface HistoryProps {
   readonly className?: string | undefined;
-  /** Whether to show a header for the selected process, with what that process is waiting for. */
+  /** Whether to show a header for the selected process, with what it believes and what it is waiting for. */
   readonly hasBelief?: boolean;
   /** The page also has the full history. This copy shows only the last rows, and is not announced to screen readers. */
   readonly isCopy?: boolean;

@@ -32,7 +32,12 @@ export function toolOffer(
   return faultOffer(point, title, { ...fault, until: point.at + length } as typeof fault); // it can have an `until`
 }
 
-function offerWithoutEnd(point: EditPoint, tool: FaultTool, pressed: readonly ProcessId[], choices: ToolChoices): Offer {
+function offerWithoutEnd(
+  point: EditPoint,
+  tool: FaultTool,
+  pressed: readonly ProcessId[],
+  choices: ToolChoices,
+): Offer {
   const [process = '', other = ''] = pressed;
   const { amount = { by: 0 }, isOneWay = false } = choices;
   const { at } = point;

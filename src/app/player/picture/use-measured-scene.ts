@@ -35,7 +35,7 @@ export function useMeasuredScene({ simulation, world, figure, formOf, isDragged 
   if (!isDragged) settled.current = simulation.scenario;
   const source = world.isHeld || sourceOf(settled.current);
   const settings = settingsText(settled.current);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the room stays the same while the run grows, and after a press
+  // biome-ignore lint/correctness/useExhaustiveDependencies: neither a growing run nor a press changes the room
   const room = useMemo(() => roomOf(formOf, simulation, figure), [cast, settings, protocol]);
   const [known, setKnown] = useState<{ readonly cast: string; readonly own: SpaceNeeds }>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a measurement reads the whole run, however far it has come

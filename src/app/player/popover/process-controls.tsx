@@ -35,7 +35,11 @@ const BUTTON_LABELS = [
 export function ProcessRow({ process }: { readonly process: ProcessId }) {
   const { state } = useStateAtOpening(process);
   const offers = useOffers((point) => (state ? (isSimulated() ? firstOffers : usualFaultOffers)(point, state) : []));
-  const clock = { title: strings.clock, obstacle: isSimulated() ? undefined : strings.notForPrograms, press: showClock };
+  const clock = {
+    title: strings.clock,
+    obstacle: isSimulated() ? undefined : strings.notForPrograms,
+    press: showClock,
+  };
   return <ActionRow actions={[...offers, clock]} words={BUTTON_LABELS} name={strings.actionsOf(process)} />;
 }
 

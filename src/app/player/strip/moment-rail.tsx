@@ -50,7 +50,7 @@ export function MomentRail({ children, moments, scale, span }: MomentRailProps) 
             return <li key={`at ${at}`} className={styles.tick} style={{ left: x }} aria-hidden="true" />;
           const title = titles[index];
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: keyed by position, so that a dot keeps the focus after an edit
+            // biome-ignore lint/suspicious/noArrayIndexKey: with the index, a dot keeps the focus after an edit
             <li key={index} style={{ left: x - DOT_WIDTH / 2, width: DOT_WIDTH }}>
               <button
                 type="button"

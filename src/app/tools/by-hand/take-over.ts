@@ -26,7 +26,8 @@ function takeOver(): void {
   const { scenario } = simulation;
   // In a puzzle only the moves in the first hold count, so return to that hold instead of adding another.
   const puzzleHold = taskOf(scenario)?.puzzle === undefined ? undefined : holdAt(scenario, 0);
-  const at = puzzleHold === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, puzzleHold).at(-1)?.at ?? 0);
+  const at =
+    puzzleHold === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, puzzleHold).at(-1)?.at ?? 0);
   if (puzzleHold === undefined) {
     // No notice: the change is visible, and a notice would cover the cards.
     session.edit((now) => withHold(now, at), strings.takeOver, { says: false });

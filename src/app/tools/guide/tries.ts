@@ -75,8 +75,9 @@ const MS = 1000;
 const FIRST_EVENTS = 1000;
 
 /**
- * Tries for any other run, such as a link or one's own code. The faults begin at `start`, and last a quarter of the run.
- * `opened` is the scenario before any edit. `known`: the protocol's flaws, for their titles.
+ * Generic tries for a run that is not from the gallery, such as a link or the user's own code. The faults begin at
+ * `start`, and last a quarter of the run. `opened` is the scenario before any edit. `known`: the protocol's flaws, for
+ * their titles.
  */
 export function commonTries(
   scenario: Scenario,

@@ -95,7 +95,8 @@ interface StatusProps {
 /** Always one line, so that the layout does not shift during typing. */
 function Status({ obstacle, said }: StatusProps) {
   const saveStatus = useSaveStatus((state) => state.state);
-  const text = said || (saveStatus === 'not saved' ? SAVE_STATUS_TEXTS[saveStatus] : (obstacle ?? SAVE_STATUS_TEXTS[saveStatus]));
+  const text =
+    said || (saveStatus === 'not saved' ? SAVE_STATUS_TEXTS[saveStatus] : (obstacle ?? SAVE_STATUS_TEXTS[saveStatus]));
   return (
     <span className={`${controls.label} ${controls.line} ${styles.kept}`} role="status" title={text}>
       {text}

@@ -40,7 +40,10 @@ export function AnnotationLayer({ cursor, ...props }: AnnotationLayerProps) {
     const changes = trace.landmarks(first, trace.countAt(scale.window.to));
     return [...steps, ...calls, ...ends, ...changes].map((id) => trace.at(id));
   }, [trace, protocol, scale, spotlight, excerpt]);
-  const lastPassedTime = times.reduce((last, at) => (at <= cursor ? Math.max(last, at) : last), spotlight?.moment.at ?? 0);
+  const lastPassedTime = times.reduce(
+    (last, at) => (at <= cursor ? Math.max(last, at) : last),
+    spotlight?.moment.at ?? 0,
+  );
   const now = (clock && !protocol.logicalClock) || cursor >= scale.window.to ? cursor : lastPassedTime;
   const { layers, markable, faults: named, reached } = useAnnotations({ ...props, now });
   const { ground, lines, words, stamps, focus, authored } = layers;
