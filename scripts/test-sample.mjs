@@ -73,5 +73,5 @@ export const LEFT_OUT = [
 export const LEFT_OUT_OF_CI = [
   'Left to `npm test -- --all`, which runs weekly (docs/dev/laws.md):',
   '  the laws about the lab and the short questions of practice, on protocols outside LAB_SAMPLE',
-  '  most random cases of a few slow tests, and some sizes of four journeys',
+  '  most random cases of a few slow tests, and some sizes and the dark theme of many journeys',
 ].join('\n');
