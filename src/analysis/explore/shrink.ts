@@ -31,8 +31,8 @@ export interface Attempt {
 export function shrink(found: Found, protocol: ProtocolDefinition, target: Target): Generator<Attempt, Found> {
   const monitor = target.kind === 'claim' ? protocol.monitors.find(({ id }) => id === target.id) : undefined;
   // An `atEnd` claim in user code also fails if the run is too short or has no work, so those must not shrink.
-  const isOfEnd = monitor?.type === 'liveness' && monitor.untimed !== undefined;
-  const strategies = isOfEnd ? LIVENESS_STRATEGIES : isGoal([target], protocol) ? GOAL_STRATEGIES : STRATEGIES;
+  const isCheckedAtEnd = monitor?.type === 'liveness' && monitor.untimed !== undefined;
+  const strategies = isCheckedAtEnd ? LIVENESS_STRATEGIES : isGoal([target], protocol) ? GOAL_STRATEGIES : STRATEGIES;
   const isSame = ({ message, at }: Hit) =>
     monitor?.failureOf === undefined ||
     (monitor.failureOf(message) === monitor.failureOf(found.hit.message) && (at === 0) === (found.hit.at === 0));
@@ -51,7 +51,8 @@ export function* shrinkWhile(
 ): Generator<Attempt, Found> {
   let smallest = found;
   let attempts = 0;
-  // A walk has been shortened move by move, and its moves must keep their times.
+  // A walk (a run of single moves under an endless hold) has already been shortened, and its moves must keep their
+  // times.
   const isWalk = found.scenario.faults.some((one) => one.kind === 'hold' && one.at === 0 && one.until === undefined);
   for (let progress = true; progress;) {
     progress = false;
@@ -108,7 +109,9 @@ function digits({ faults, workload, duration }: Scenario): number {
   return times.reduce((sum, time) => sum + String(time / MS).replace(/0+$/, '').length, 0);
 }
 
-/** It gets and yields scenarios as they are written. */
+/**
+ * Yields candidates for a smaller scenario. Input and output have their lines as written, before staging (`asWritten`).
+ */
 type Strategy = (found: Found, protocol: ProtocolDefinition) => Iterable<Scenario>;
 
 /** Yields the list with a block removed, for ever smaller blocks: everything, halves, and finally single items. */
@@ -227,7 +230,7 @@ const STRATEGIES: readonly Strategy[] = [
   simplerSettings,
 ];
 
-/** For a hit that comes at the end of the run, however long that is. */
+/** Halves the duration if the hit is at the very end of the run, because it may be there at any duration. */
 const halved: Strategy = function* ({ scenario, hit }) {
   if (hit.at >= scenario.duration)
     yield { ...scenario, duration: Math.ceil(scenario.duration / 2 / GRIDS[0]) * GRIDS[0] };
@@ -247,8 +250,8 @@ const mergedClients: Strategy = function* ({ scenario }) {
   }
 };
 
-/** A partition that names a client keeps it in the scenario. */
-const undividedClients: Strategy = function* ({ scenario }) {
+/** Removes one client from all partitions, because a client cannot be deleted while a partition names it. */
+const clientsOutOfPartitions: Strategy = function* ({ scenario }) {
   for (const client of scenario.clients) {
     const others = (group: readonly string[]) => group.filter((id) => id !== client);
     const faults = scenario.faults.map((one) =>
@@ -258,25 +261,28 @@ const undividedClients: Strategy = function* ({ scenario }) {
   }
 };
 
-const emptyStart: Strategy = function* ({ scenario }) {
+const withoutInitialState: Strategy = function* ({ scenario }) {
   yield { ...scenario, initial: {} };
 };
 
-/** For somebody who waits: first the steps that make each later attempt cheaper. */
+/** For interactive use: starts with the strategies that make every later attempt faster. */
 export const QUICK_STRATEGIES: readonly Strategy[] = [
   shorter,
   halved,
   nothingAfterHit,
-  emptyStart,
+  withoutInitialState,
   fewerProcesses,
   ...STRATEGIES,
-  undividedClients,
+  clientsOutOfPartitions,
   mergedClients,
 ];
 
 const WALK_STRATEGIES: readonly Strategy[] = [fewerProcesses, simplerSettings];
 
-/** A question is about its processes, options, initial state and requests. Fewer of them would answer another one. */
+/**
+ * For a goal. The processes, options, initial state and requests are part of the user's question, so they stay (except
+ * for requests after the hit).
+ */
 const GOAL_STRATEGIES: readonly Strategy[] = [
   nothingAfterHit,
   fewerFaults,

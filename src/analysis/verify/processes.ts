@@ -57,7 +57,7 @@ export class Processes {
   /** Likely mistakes in user code, each with its scenario line. */
   readonly warnings = new Set<string>();
   private readonly values = new Interner();
-  /** For each table, from the id of an item's identity to the item's index. */
+  /** One map per table. It maps the interned id of an item's key to the item's index in that table. */
   private readonly ids = {
     local: new Map<number, number>(),
     message: new Map<number, number>(),

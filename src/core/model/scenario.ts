@@ -22,7 +22,9 @@ export type Options = Readonly<Record<string, OptionValue>>;
 
 export interface Network {
   readonly delay: Range;
-  /** Every message takes a random time longer than `delay`, and one in a hundred more than this. */
+  /**
+   * Adds a random extra delay to every message, on top of `delay`. For 1 % of messages the extra exceeds this value.
+   */
   readonly tail?: Micros;
   /** Probability from 0 to 1, at most 6 decimals. */
   readonly loss: number;
@@ -36,11 +38,13 @@ export interface SystemModel {
   /** Global stabilization time: before it delays are unbounded. */
   readonly gst?: TrueTime;
   readonly process: 'crash-stop' | 'crash-recovery' | 'arbitrary';
-  /** The time that a server takes for each message. This and the next three are absent if they have their default. */
+  /**
+   * The time that a server needs to handle one message. This field and the next three are omitted at their defaults.
+   */
   readonly service?: Micros;
-  /** `random`: exponential, with the service time as their mean. */
+  /** `random`: service times are exponentially distributed, with mean `service`. */
   readonly serviceTimes?: 'fixed' | 'random';
-  /** The most messages that a server holds, with the one that it works on. */
+  /** The capacity of a server's queue, including the message being handled. */
   readonly queue?: number;
   /** `random`: a repeating request is a Poisson process, with `every` as its mean interval. */
   readonly arrivals?: 'fixed' | 'random';
@@ -51,9 +55,11 @@ export type OperationKind = 'read' | 'write' | 'cas' | 'append';
 /** A workload entry: one client operation, issued once or repeatedly. */
 export interface Request {
   readonly client: ProcessId;
-  /** Where there are `args`, it is a name that the scenario's code declares, or one of the protocol's `ownOperations`. */
+  /**
+   * If `args` is set, this is instead an operation that the scenario's code or the protocol's `ownOperations` declares.
+   */
   readonly op: OperationKind;
-  /** Empty where there are `args`. */
+  /** Empty if `args` is set. */
   readonly key: string;
   readonly args?: Readonly<Record<string, Json>>;
   /** If a write or append omits it, the client writes its next sequence number. */
@@ -69,22 +75,28 @@ export interface Request {
   readonly staged?: Staging<Request>;
 }
 
-/** A fault or request as it was written. It may have roles for processes, and a kind of message for an address. */
+/**
+ * A fault or request as the user wrote it. It may name roles instead of processes, and a kind of message instead of an
+ * address.
+ */
 export interface Written<Line> {
   readonly line: Line;
-  /** The line waits for this goal, and its times count from then. */
+  /** The line waits until this goal expression is true. Its times are relative to that moment. */
   readonly condition?: string | undefined;
 }
 
-/** A written line, and what the run has found out about it so far (docs/dev/adr/staging.md). */
+/** A written line, and how far the run has resolved it (docs/dev/adr/staging.md). */
 export interface Staging<Line> extends Written<Line> {
-  /** The plain line as the run has left it. A field that differs from this has been edited since. */
+  /**
+   * The line with concrete processes and times, as the run last resolved it. If the fault or request differs from this
+   * in a field, that field has been edited since.
+   */
   readonly plain: Line;
   readonly met?: ConditionMet;
-  /** The role that nobody had when the line was due. */
+  /** A role named by the line that no process had when the line was due. */
   readonly missing?: string;
   readonly messages?: MessageFilter;
-  /** One of those messages has been sent. */
+  /** A message that matches `messages` has been sent. */
   readonly isHit?: true;
 }
 
@@ -93,34 +105,37 @@ export interface ConditionMet {
   readonly at: TrueTime;
   readonly event: number;
   readonly it: ProcessId | undefined;
-  /** For labels. Absent if a state has made the condition true. */
+  /** Describes the event, for labels. Absent if a state, not an event, made the condition true. */
   readonly said?: { readonly kind: string; readonly name?: string | undefined; readonly data?: Json };
-  /** More is sent or due in the same instant, so a time alone does not say "right after this". */
+  /** More messages are sent or due in the same instant, so a time alone cannot express "right after this event". */
   readonly isWithinInstant: boolean;
 }
 
-/** The messages that a fault hits, with a process for each role. */
+/** Selects the messages that a fault hits. Roles have been resolved to processes. */
 export interface MessageFilter {
   readonly type: string | undefined;
   readonly places: readonly { readonly place: 'on' | 'to' | 'from'; readonly among: readonly ProcessId[] }[];
   readonly tests: readonly { readonly path: readonly string[]; readonly by: Comparison; readonly value: Value }[];
-  /** Only this one of them, from 1. */
+  /** If set, only the nth matching message is hit, counting from 1. */
   readonly nth: number | undefined;
-  /** The first event that can be such a send. */
+  /** Only sends from this event on can match. */
   readonly since: number;
 }
 
 interface Lasting extends Instant {
   /** If omitted, the fault never ends. */
   readonly until?: TrueTime;
-  /** Only in a written line, in place of `until`: a goal that is watched from the fault's beginning. */
+  /**
+   * Only in a written line, instead of `until`: a goal expression that ends the fault. It is checked once the fault
+   * begins.
+   */
   readonly ends?: string;
 }
 interface Instant {
   readonly at: TrueTime;
   /**
-   * An event 1 µs before `at`. Messages and timers that are due after it wait for the fault, and a process that crashes
-   * loses what it has sent since.
+   * Makes the fault take effect right after this event, which is 1 µs before `at`. Messages and timers that are due
+   * after the event wait for the fault. A process that crashes loses the messages it sent after the event.
    */
   readonly afterEvent?: number;
   readonly staged?: Staging<Fault>;
@@ -146,7 +161,7 @@ export type Fault =
       readonly delay?: Range;
     } & LinkEnds &
       Lasting)
-  /** These three have an end only if they are written with a kind of message. */
+  /** `duplicate`, `drop` and `delay` have an end only if they name a kind of message instead of a single message. */
   | ({ readonly kind: 'duplicate'; readonly message: Address } & Lasting)
   /** `copy` selects one copy of a duplicated message, from 1. The default is every copy. */
   | ({ readonly kind: 'drop'; readonly message: Address; readonly copy?: number } & Lasting)
@@ -174,7 +189,7 @@ export type Fault =
       readonly label?: string;
       readonly dashed?: boolean;
     } & Instant)
-  /** No message arrives and no timer fires by itself. What is overdue happens when the fault ends. */
+  /** Stops all message deliveries and timers, except explicit moves. Overdue ones happen when the fault ends. */
   | ({ readonly kind: 'hold' } & Lasting)
   | MessageMove;
 
@@ -199,7 +214,7 @@ export interface PlotSpec {
   readonly measure?: string;
   /** A second measure. */
   readonly beside?: string;
-  /** The seeds are those from 1 to this. */
+  /** The plot uses the seeds from 1 to this number. */
   readonly seeds?: number;
   /** The values of each setting, as scenario text. The first setting gives rows, and the others colours. */
   readonly vary?: Readonly<Record<string, readonly string[]>>;
@@ -218,9 +233,9 @@ export interface Scenario {
   readonly notes: string;
   /** The path of the gallery run that it was made from, if it has a title of its own. No trace depends on it. */
   readonly origin?: string;
-  /** What the page calls processes. No run depends on it. */
+  /** The display names of processes. They do not affect the run. */
   readonly names?: Readonly<Record<ProcessId, string>>;
-  /** Messages are labelled by their types, and not in the lab's words. No run depends on it. */
+  /** Labels messages with their type names instead of plain-language descriptions. It does not affect the run. */
   readonly labels?: 'types';
   readonly network: Network;
   readonly model: SystemModel;
@@ -241,14 +256,17 @@ export interface Scenario {
   readonly marks?: readonly Mark[];
   readonly plot?: PlotSpec;
   readonly code?: Code;
-  /** Only the page reads them, and only `printCommented` prints them. No run, link or JSON depends on them. */
+  /**
+   * The comments in the scenario's text. Only the page reads them, and only `printCommented` prints them. They do not
+   * affect the run, and are not part of links or JSON.
+   */
   readonly comments?: readonly CommentedLine[];
 }
 
-/** A line of a scenario's text as it was when its comments were read. An empty line stands for the end. */
+/** A line of a scenario's text, as it was parsed, with its comments. An empty `line` stands for the end of the text. */
 export interface CommentedLine {
   readonly line: string;
   readonly above: readonly string[];
-  /** Empty: there is none. */
+  /** The comment at the end of the line, or ''. */
   readonly after: string;
 }

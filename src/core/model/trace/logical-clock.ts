@@ -63,10 +63,10 @@ export function readClock(trace: Trace, event: EventId, kind: ShownClock, own: b
   if (kind === 'vector') return { value: [...trace.vectorOf(event)] };
   const value = trace.lamport(event);
   const send = trace.kind(event) === 'receive' ? trace.cause(event) : -1;
-  return send < 0 ? { value } : { value, before: numberBefore(trace, event), received: trace.lamport(send) };
+  return send < 0 ? { value } : { value, before: previousLamport(trace, event), received: trace.lamport(send) };
 }
 
-function numberBefore(trace: Trace, event: EventId): number {
+function previousLamport(trace: Trace, event: EventId): number {
   const lane = trace.lane(event);
   const counter = trace.vector(event, lane);
   return counter <= 1 ? 0 : trace.lamport(trace.tick(lane, counter - 1));
@@ -81,7 +81,10 @@ export function eventsKnown(trace: Trace, event: EventId, lane: number, own: boo
   return stamps;
 }
 
-/** An event's vector and Lamport timestamps, such as `[2 2 0] L4`. The clock that the processes do not keep counts their stamps. */
+/**
+ * An event's vector and Lamport timestamps, such as `[2 2 0] L4`. If the processes keep one of the two clocks
+ * themselves, the other is computed from their `stamp` steps only.
+ */
 export function bothClocksText(trace: Trace, event: EventId, own: boolean): string {
   const stamp = own ? stampOf(trace, event) : undefined;
   if (stamp === undefined) return `${clockText([...trace.vectorOf(event)])} L${trace.lamport(event)}`;
@@ -91,7 +94,7 @@ export function bothClocksText(trace: Trace, event: EventId, own: boolean): stri
     : `${clockText(value)} L${stampDepths(trace).get(stamp)}`;
 }
 
-/** The length of the longest chain of stamps that ends at each. */
+/** For each `stamp` step, the length of the longest causal chain of stamps that ends at it. */
 const stampDepths = memoize((trace: Trace): ReadonlyMap<EventId, number> => {
   const depths = new Map<EventId, number>();
   const latest = new Map<number, number>();
@@ -110,12 +113,15 @@ export function clockText(value: ClockValue): string {
   return typeof value === 'number' ? String(value) : `[${value.join(' ')}]`;
 }
 
-/** Writes the vectors of a text that has them as they are typed, `[2,2,0]`, like `clockText`. */
+/** Rewrites each vector in a text from the typed form, `[2,2,0]`, to the displayed form, `[2 2 0]`. */
 export function withPlainVectors(text: string): string {
   return text.replace(/\[-?\d+(?:,-?\d+)+\]/g, (vector) => vector.replaceAll(',', ' '));
 }
 
-/** For a text whose lines a browser or PowerPoint breaks. A longer vector would not fit a phone. */
+/**
+ * Puts non-breaking spaces in vectors, so that a browser or PowerPoint does not wrap inside one. A vector of more than
+ * 36 characters may still wrap, because it would not fit on a phone.
+ */
 export function withUnbrokenVectors(text: string): string {
   return text.replace(/\[[\d ]{3,36}\]/g, (vector) => vector.replaceAll(' ', '\u00a0'));
 }

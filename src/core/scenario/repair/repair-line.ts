@@ -54,8 +54,8 @@ interface Fields {
   readonly isList?: (key: string) => boolean;
 }
 
-/** What stands before a whole word, for `withIds`. */
-const START = '^|[ ,;]';
+/** A pattern for the boundary before a word, for `withIds`. */
+const WORD_START = '^|[ ,;]';
 
 const ARGUMENT_FIELDS = {
   server: 'cast',
@@ -81,9 +81,12 @@ export function repairHeader(line: string, protocolNamed: (id: string) => Protoc
   return `${id} ${repairPairs(rest, { ...options, kinds: { ...options.kinds, ...HEADER_FIELDS } })}`;
 }
 
-/** For a line as it was written: a title may hold quotes, the name of a process, or a word that begins a statement. */
+/**
+ * Replaces the titles of flaws and options with their ids in a `break` or `set` line. It takes the raw line, because a
+ * title may contain quotes, a process name or a statement keyword.
+ */
 export function withoutTitle(line: string, protocol: ProtocolDefinition): string {
-  if (/^break[^"@]*$/i.test(line)) return withIds(line, titlesOf(protocol.flaws), START, '$|[ ,;.]');
+  if (/^break[^"@]*$/i.test(line)) return withIds(line, titlesOf(protocol.flaws), WORD_START, '$|[ ,;.]');
   return /^set /i.test(line) ? withKeys(line, optionFields(protocol), '^set ') : line;
 }
 
@@ -175,8 +178,8 @@ function optionFields(protocol: ProtocolDefinition | undefined): Fields {
   return { kinds: Object.fromEntries(kinds ?? []), choices, isList, unitOf, titles: titlesOf(protocol?.options) };
 }
 
-/** With the key in place of each title. */
-function withKeys(text: string, { kinds, titles = [] }: Fields, before = START): string {
+/** Replaces each option title in the text with the option's key. */
+function withKeys(text: string, { kinds, titles = [] }: Fields, before = WORD_START): string {
   return withIds(text, [...titles, ...Object.keys(kinds).map((key) => [key, key] as const)], before, ' ?[=:]');
 }
 
@@ -184,7 +187,7 @@ function repairConditional(text: string, vocabulary: Vocabulary): string {
   const [rest, settings] = takeDurations(text, ['after', 'for']);
   const [condition, action] = splitCondition(rest, vocabulary) ?? [];
   if (condition === undefined) return text;
-  // What follows a condition is written as it is after a time.
+  // The action after a condition has the same syntax as after a time, so repair it with a dummy time.
   return `${condition}${repairTimed(`@0s ${action}`, vocabulary).slice('@0s'.length)} ${settings}`;
 }
 
@@ -225,12 +228,12 @@ function repairArguments(text: string, { takes, unit }: OwnOperation): string {
   const names = Object.keys(takes);
   const kinds = Object.fromEntries(Object.entries(takes).map(([name, kind]) => [name, ARGUMENT_FIELDS[kind]]));
   const words = withoutPunctuation(plain(text)).split(' ');
-  // The page writes the values alone: `add milk`.
+  // The page shows arguments without their names, as in `add milk`, so accept that form too.
   const isBare = words.length === names.length && words.every((word) => /^[^=:]+$/.test(word) && !names.includes(word));
   const pairs = isBare ? names.map((name, place) => `${name}=${words[place]}`) : words;
   const repair = (part: string) => repairPairs(part, { kinds, unitOf: () => unit });
   if (!pairs.every((pair) => /^\w+=.*[^,]$/.test(pair))) return repair(pairs.join(' '));
-  // Each word is a whole pair, so a `;` or `=` in a text belongs to it.
+  // Every word is a complete `name=value` pair, so a further `;` or `=` in a text argument is part of its value.
   return pairs.map((pair) => (own(takes, pair.slice(0, pair.indexOf('='))) === 'text' ? pair : repair(pair))).join(' ');
 }
 

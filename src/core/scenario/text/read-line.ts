@@ -45,10 +45,10 @@ export const STATEMENTS = [
   'vary',
 ] as const;
 type Statement = (typeof STATEMENTS)[number];
-/** The lab writes `origin` itself. */
-const TYPED = STATEMENTS.filter((one) => one !== 'origin');
+/** The statements suggested in error messages. `origin` is left out, because users do not type it. */
+const SUGGESTED_STATEMENTS = STATEMENTS.filter((one) => one !== 'origin');
 
-/** Options may stand among the settings of the run. A setting wins over an option of the same name. */
+/** The header may contain protocol options as well as run settings. If a name is both, it means the setting. */
 export function readHeader(
   [id = '', ...words]: readonly string[],
   draft: Draft,
@@ -81,7 +81,7 @@ export function readLine(
   const [first = '', ...rest] = words;
   if (isStatement(first)) return readStatement(first, rest, draft, line, protocol);
   if (!first.startsWith('@') && first !== 'when')
-    return unknownWord(first, 'nothing a line can begin with', [...TYPED, '@time', 'when']);
+    return unknownWord(first, 'nothing a line can begin with', [...SUGGESTED_STATEMENTS, '@time', 'when']);
   const timed = readTimedLine(words);
   if (!timed.ok) return timed.error;
   push(draft, timed.value.list, timed.value.entry, line);
@@ -174,7 +174,7 @@ const USAGE = {
   rule: 'rule is followed by its id and one expression in straight quotes: rule up-to-date "lastIndex >= myLastIndex"',
 };
 
-/** `rule S2 up-to-date "…"` holds for one process. */
+/** In a rule for one process, `rule S2 up-to-date "…"`, joins the process and the id into the key `S2.up-to-date`. */
 function withLineKey(words: readonly string[]): readonly string[] {
   const [process = '', id = '', text = '', ...more] = words;
   const isForOne = /^\w+ [\w-]+ "/.test(`${process} ${id} ${text}`);
@@ -207,7 +207,10 @@ function readMark([kind = '', ...words]: readonly string[]): Result<Json, string
   return pairs.ok ? ok({ kind, ...Object.fromEntries(pairs.value) }) : pairs;
 }
 
-/** A text without blanks, as in Chinese, is a valid word even in curly quotes. So no repair would see it. */
+/**
+ * Straightens curly quotes around a pair's value. A value without spaces, as in Chinese, parses as one word even in
+ * curly quotes, so the repair step would never run on it.
+ */
 function withTextQuoted(pair: string): string {
   return pair.replace(/(?<==).*/, withStraightQuotes);
 }

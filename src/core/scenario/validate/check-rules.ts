@@ -35,7 +35,10 @@ export function readChanges(
   return changes;
 }
 
-/** A line that changes nothing is dropped. Unless it is a plain copy, its writer may have meant something else. */
+/**
+ * Warns about `rule` lines that were dropped because they change nothing: the user may have meant something else. An
+ * exact copy of the original rule gets no warning.
+ */
 export function warnOfDropped(
   changes: RuleChanges,
   { rules = {} }: Scenario,

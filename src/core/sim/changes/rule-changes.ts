@@ -12,7 +12,7 @@ type Changeable = Partial<Pick<ProtocolSyntax, 'flaws' | 'listing'>>;
 
 const merged = memoize((_: Changing) => new Map<RuleChanges, RuleChanges>());
 
-/** The changes that a process gets, or else those that all get. A `rule` line wins over a flaw. */
+/** The rule changes that apply to `process`, or to all processes if it is omitted. A `rule` line overrides a flaw. */
 export function changesIn(scenario: Changing, protocol: Changeable, process?: ProcessId): RuleChanges {
   const { flaws } = scenario;
   const lines = linesFor(scenario, process);
@@ -22,8 +22,8 @@ export function changesIn(scenario: Changing, protocol: Changeable, process?: Pr
 }
 
 /**
- * With these valid `rule` lines in place of its own, in the order of the listing and the processes. A line that changes
- * nothing is dropped, and so is one for a process that the scenario lacks.
+ * Replaces the scenario's `rule` lines with `lines`, which must be valid. They are ordered by rule, then by process. A
+ * line is dropped if it changes nothing, or names a process that the scenario does not have.
  */
 export function withRules({ rules: _, ...scenario }: Scenario, protocol: Changeable, lines: RuleChanges): Scenario {
   const ofFlaws = changesIn(scenario, protocol);
@@ -39,12 +39,12 @@ export function withRules({ rules: _, ...scenario }: Scenario, protocol: Changea
   return kept.length === 0 ? scenario : { ...scenario, rules: Object.fromEntries(kept) };
 }
 
-/** Whether two valid texts differ only in spelling. */
+/** Whether two valid rule texts parse to the same expression. */
 export function isSameRule(rule: RuleDefinition, text: string, other = rule.is): boolean {
   return JSON.stringify(versionOf(rule, text).expression) === JSON.stringify(versionOf(rule, other).expression);
 }
 
-/** Whether it runs the algorithm as published: no flaw and no changed rule. */
+/** Whether the scenario runs the algorithm as published: no flaw and no changed rule. */
 export function isUnchanged({ flaws, rules }: Changing): boolean {
   return flaws.length === 0 && rules === undefined;
 }
@@ -53,7 +53,7 @@ export function unchanged({ rules: _, ...scenario }: Scenario): Scenario {
   return { ...scenario, flaws: [] };
 }
 
-/** With the original text for each rule that has a line. Flaws in other rules stay. */
+/** Resets every rule that has a `rule` line to its original text. Flaws in other rules stay. */
 export function withOriginalRules(scenario: Scenario, protocol: Changeable): Scenario {
   const lines = linesWithRules(scenario, protocol).map(({ rule, process }) => [lineKey(rule.id, process), rule.is]);
   return withRules(scenario, protocol, Object.fromEntries(lines));
@@ -73,7 +73,7 @@ export function offeredTexts(rule: RuleDefinition, protocol: Changeable): readon
   return [...new Set([rule.leftOut ?? [], mistakesOf(rule, protocol).map(({ text }) => text)].flat())];
 }
 
-/** The usual mistakes in a rule: its own, and the flaws that change only this rule. */
+/** The common mistakes in a rule: those that the rule lists, and the flaws that change only this rule. */
 export function mistakesOf(
   rule: RuleDefinition,
   { flaws = [] }: Changeable,

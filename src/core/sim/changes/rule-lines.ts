@@ -44,7 +44,7 @@ const byProcess = memoize((_: RuleChanges) => new Map<ProcessId | undefined, Rul
 export function linesFor({ rules }: WithRules, process?: ProcessId): RuleChanges {
   if (rules === undefined) return NO_CHANGES;
   return keptIn(byProcess(rules), process, () => {
-    // Processes with the same lines get the same object, which a rule recognizes without a lookup.
+    // Processes without lines of their own share one object, so a rule can compare by identity and skip a lookup.
     const common = process === undefined ? undefined : linesFor({ rules });
     const own = ruleLines({ rules }).filter((line) => line.process === process);
     if (common !== undefined && own.length === 0) return common;

@@ -5,9 +5,9 @@ import type { DetailOf, MessageSpecs, StepSpecs } from './messages.ts';
 import { eventsOfKind } from './work.ts';
 
 const GROUPS = {
-  /** It keeps one process from all others. */
+  /** Faults that cut one process off from all others. */
   silence: ['crash', 'pause', 'isolate'],
-  /** It counts only if it loses a message. */
+  /** These faults match `loss` only if they actually hit a message. */
   loss: ['drop', 'lose', 'cut', 'partition', 'isolate', 'crash'],
   clock: ['skew', 'drift'],
 } as const satisfies Record<string, readonly FaultKind[]>;
@@ -19,36 +19,36 @@ type Field<Steps extends StepSpecs> = {
   [Name in keyof Steps & string]: `${Name}.${keyof DetailOf<Steps[Name]> & string}`;
 }[keyof Steps & string];
 
-/** All that it names must be so. */
+/** The condition holds if all the fields that are set hold. */
 export interface Condition<Messages extends MessageSpecs = MessageSpecs, Steps extends StepSpecs = StepSpecs> {
   /** A `duplicate` counts only if the copy arrives. */
   readonly on?: Kind | readonly Kind[];
   /** The fault fires this timer. */
   readonly timer?: string;
-  /** A number is a place among the servers, from 0. */
+  /** The process that the fault targets. A number is an index into the servers. */
   readonly process?: ProcessId | number | ((process: ProcessId, scenario: Scenario) => boolean);
   /** How many messages the fault hits. */
   readonly hits?: 'none' | 'one' | 'some';
-  /** It hits messages, and only of these types. */
+  /** The fault hits at least one message, and all messages that it hits have one of these types. */
   readonly types?: readonly (keyof Messages & string)[];
-  /** One of these messages arrives. */
+  /** At least one message that the fault hits still arrives. */
   readonly arrives?: true;
-  /** Such a message, or the request that it answers, is sent again. */
+  /** A message that the fault hits, or the request that this message answers, is sent again. */
   readonly isRepeated?: true;
-  /** Its process restarts afterwards. */
+  /** The fault's process restarts afterwards. */
   readonly restarts?: true;
-  /** Its process handles waiting messages when it ends. */
+  /** The fault's process receives a message at the instant the fault ends. */
   readonly resumes?: true;
-  /** Its process takes this step afterwards. */
+  /** The fault's process takes this step afterwards. */
   readonly does?: keyof Steps & string;
-  /** A later step has its process in this field, or none has. */
+  /** A later step names the fault's process in this field. `notNamedBy` means that no later step does. */
   readonly namedBy?: Field<Steps>;
   readonly notNamedBy?: Field<Steps>;
   /** Some process takes this step afterwards. */
   readonly followedBy?: keyof Steps & string;
   readonly notFollowedBy?: readonly (keyof Steps & string)[];
   readonly flaw?: string;
-  /** The flaws of `despite` under which this reason is false. */
+  /** The condition is false if the scenario has one of these flaws. They are among the flaws listed in `despite`. */
   readonly unless?: readonly string[] | 'any flaw';
 }
 
@@ -61,7 +61,7 @@ export function holds(when: Condition, run: Incident): boolean {
     ifGiven(when.on, (kinds) => [kinds].flat().some((kind) => isOfKind(kind, run))) &&
     ifGiven(when.timer, (timer) => fires(timer, run)) &&
     ifGiven(when.process, (wanted) => isProcess(wanted, run)) &&
-    ifGiven(when.hits, (wanted) => hitsSoMany(wanted, run.hit().length)) &&
+    ifGiven(when.hits, (wanted) => matchesHitCount(wanted, run.hit().length)) &&
     ifGiven(when.types, (types) => hitsOnly(types, run)) &&
     ifGiven(when.flaw, (flaw) => flaws.includes(flaw)) &&
     ifGiven(when.unless, (ids) => !flaws.some((id) => ids === 'any flaw' || ids.includes(id))) &&
@@ -116,7 +116,7 @@ function fires(timer: string, { fault, trace, process, at }: Incident): boolean 
   );
 }
 
-function hitsSoMany(wanted: 'none' | 'one' | 'some', count: number): boolean {
+function matchesHitCount(wanted: 'none' | 'one' | 'some', count: number): boolean {
   return wanted === 'some' ? count > 0 : count === (wanted === 'one' ? 1 : 0);
 }
 

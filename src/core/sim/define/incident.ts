@@ -20,7 +20,7 @@ type StepQuery<Steps extends StepSpecs> = <Name extends keyof Steps & string>(
   process?: ProcessId,
 ) => readonly FoundStep<DetailOf<Steps[Name]>>[];
 
-/** Without types, it finds all. */
+/** Finds the messages of the given types, or all messages if no type is given. */
 type MessageQuery<Messages extends MessageSpecs> = <Type extends keyof Messages & string = keyof Messages & string>(
   ...types: Type[]
 ) => readonly Passage<Messages, Type>[];
@@ -30,29 +30,29 @@ export interface Incident<Messages extends MessageSpecs = MessageSpecs, Steps ex
   readonly fault: Fault;
   /** The process that the fault names, or ''. */
   readonly process: ProcessId;
-  /** When it first acts. */
+  /** The time at which the fault first has an effect. */
   readonly at: TrueTime;
-  /** Infinity if it has no end. */
+  /** The end of the fault, or Infinity. */
   readonly until: TrueTime;
-  /** The first message that it hits. Without one, `send` is -1 and the rest is ''. */
+  /** The first message that the fault hits. If there is none, `send` is -1, and `type`, `from` and `to` are ''. */
   readonly send: EventId;
   readonly type: (keyof Messages & string) | '';
   readonly from: ProcessId;
   readonly to: ProcessId;
   /** The payload of that message, if it has one of these types. */
   payload<Type extends keyof Messages & string>(...types: Type[]): PayloadOf<Messages[Type]> | undefined;
-  /** The messages that it loses, delays or copies, and their arrivals. */
+  /** `hit` finds the messages that the fault loses, delays or duplicates. `arrivals` lists their arrivals. */
   readonly hit: MessageQuery<Messages>;
   readonly arrivals: readonly Passage<Messages>[];
-  /** Those of the whole run. */
+  /** `sent`, `received` and `steps` search the whole run. */
   readonly sent: MessageQuery<Messages>;
   readonly received: MessageQuery<Messages>;
   readonly steps: StepQuery<Steps>;
-  /** The steps before the fault first acts, after that, and from then until it ends. */
+  /** `earlier` finds the steps before `at`, `later` those after it, and `meanwhile` those between `at` and `until`. */
   readonly earlier: StepQuery<Steps>;
   readonly later: StepQuery<Steps>;
   readonly meanwhile: StepQuery<Steps>;
-  /** The event by which its process first restarts afterwards. */
+  /** The first restart event of the fault's process after `at`. */
   readonly restart: EventId | undefined;
 }
 

@@ -7,8 +7,9 @@ import { type Incident, incidentOf } from './incident.ts';
 import type { MessageSpecs, StepSpecs } from './messages.ts';
 
 /**
- * In a string, `{process}` is the fault's process, `{from}` and `{to}` are the ends of its first message, and other names
- * come from `names`. A row does not hold if a name or a function finds nothing. A record has a row for each type of message.
+ * In a string, `{process}` is the fault's process, and `{from}` and `{to}` are the sender and receiver of the first
+ * message that it hits. Other placeholders come from `names`. The row does not apply if a placeholder has no value, or
+ * if a function returns no text. A record gives one sentence per message type.
  */
 type Sentence<Messages extends MessageSpecs, Steps extends StepSpecs> =
   string | Query<Messages, Steps, Words | false | undefined> | { readonly [Type in keyof Messages]?: string };
@@ -28,15 +29,15 @@ interface Row {
 }
 
 interface RowStart<Messages extends MessageSpecs, Steps extends StepSpecs> {
-  /** What a `Condition` cannot say. */
+  /** Adds a test that a `Condition` cannot express. */
   and(test: Query<Messages, Steps>): RowStart<Messages, Steps>;
   tolerated(sentence: Sentence<Messages, Steps>): Row;
-  /** It is told only if nothing gets worse. */
+  /** Like `tolerated`, but the sentence is shown only if the fault makes nothing worse. */
   ifHarmless(sentence: Sentence<Messages, Steps>): Row;
   harmful(sentence: Sentence<Messages, Steps>): Row;
 }
 
-/** `provided` and `names` are for all rows after them. */
+/** A row, or a `provided` test or `names` placeholders that apply to all the rows after it. */
 type Entry<Messages extends MessageSpecs, Steps extends StepSpecs> =
   | Row
   | { readonly provided: Query<Messages, Steps> }
@@ -44,7 +45,7 @@ type Entry<Messages extends MessageSpecs, Steps extends StepSpecs> =
 
 type Names = Readonly<Record<string, Name<MessageSpecs, StepSpecs>>>;
 
-const OWN_NAMES: Names = { process: (run) => run.process, from: (run) => run.from, to: (run) => run.to };
+const BUILT_IN_NAMES: Names = { process: (run) => run.process, from: (run) => run.from, to: (run) => run.to };
 
 export function reasonTable<Messages extends MessageSpecs = MessageSpecs, Steps extends StepSpecs = StepSpecs>(
   table: (
@@ -52,14 +53,14 @@ export function reasonTable<Messages extends MessageSpecs = MessageSpecs, Steps 
   ) => readonly Entry<Messages, Steps>[],
 ): readonly ((run: FaultedRun) => Reason | undefined)[] {
   const when = (condition: Condition = {}) => rowStart(condition, []);
-  // The trace was written from the same tables of messages and steps.
+  // The cast is safe, because the protocol recorded the trace with the same message and step types.
   const entries = table(when as never) as readonly Entry<MessageSpecs, StepSpecs>[];
   return entries.flatMap((row, index) => {
     if (!('sentence' in row)) return [];
     const above = entries.slice(0, index);
     const tests = [...above.flatMap((one) => ('provided' in one ? one.provided : [])), ...row.tests];
-    const names: Names = Object.assign({}, OWN_NAMES, ...above.map((one) => ('names' in one ? one.names : {})));
-    return tellersOf(row.sentence, names).map((tell) => (run: FaultedRun) => {
+    const names: Names = Object.assign({}, BUILT_IN_NAMES, ...above.map((one) => ('names' in one ? one.names : {})));
+    return sentenceBuildersOf(row.sentence, names).map((tell) => (run: FaultedRun) => {
       const incident = incidentOf(run);
       const text = holds(row.condition, incident) && tests.every((test) => test(incident)) && tell(incident);
       return text ? { text, ...row.kind } : undefined;
@@ -76,20 +77,20 @@ function rowStart(condition: Condition, tests: Row['tests']): RowStart<MessageSp
   };
 }
 
-function tellersOf(
+function sentenceBuildersOf(
   sentence: Row['sentence'],
   names: Names,
 ): Query<MessageSpecs, StepSpecs, Words | false | undefined>[] {
   if (typeof sentence === 'function') return [sentence];
-  if (typeof sentence === 'string') return [(run) => filled(sentence, names, run)];
+  if (typeof sentence === 'string') return [(run) => fillPlaceholders(sentence, names, run)];
   return Object.entries(sentence).map(
     ([type, text = '']) =>
       (run) =>
-        hitsOnly([type], run) && filled(text, names, run),
+        hitsOnly([type], run) && fillPlaceholders(text, names, run),
   );
 }
 
-function filled(sentence: string, names: Names, run: Incident): Words | false {
+function fillPlaceholders(sentence: string, names: Names, run: Incident): Words | false {
   const slots = [...sentence.matchAll(/\{(\w+)\}/g)].map(([, id = '']) => {
     const name = present(names[id], `name {${id}}`);
     return typeof name === 'function' ? name(run) : name;

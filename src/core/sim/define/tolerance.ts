@@ -1,4 +1,4 @@
-/** The usual parts of a protocol's `tolerance`. */
+/** Shared helpers for a protocol's `tolerance`. */
 import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../base/words.ts';
@@ -25,7 +25,7 @@ export const independentReplicas: Tolerance = {
   needs: ({ scenario }) => [{ among: scenario.processes, count: 1, noun: strings.replicas, rule: strings.worksAlone }],
 };
 
-/** The changes of leader, from the steps by which a majority has elected one. */
+/** One recovery for each election after the first. `elections` are the steps in which a majority elected a leader. */
 export function successions(elections: readonly FoundStep<unknown>[]): readonly Recovery[] {
   return elections.flatMap(({ at, process }, index) => {
     const former = elections[index - 1]?.process;
@@ -33,12 +33,12 @@ export function successions(elections: readonly FoundStep<unknown>[]): readonly 
   });
 }
 
-/** The reason for a skew, if processes read only their monotonic clock. */
+/** Explains why a skew is harmless, for protocols that read only the monotonic clock. */
 export function durationsOnly({ process }: Pick<Incident, 'process'>): Words {
   return strings.ignoresTimeOfDay(process);
 }
 
-/** The reason for a skew or a drift, if processes use their clock only for timeouts. */
+/** Explains why a skew or drift is harmless, for protocols that use the clock only for timeouts. */
 export function timersOnly({ fault }: Pick<Incident, 'fault'>): Words | false {
   if (fault.kind === 'skew') return durationsOnly(fault);
   return fault.kind === 'drift' && fault.ppm !== 0 && strings.onlyTimers(fault.process, fault.ppm > 0);

@@ -234,7 +234,7 @@ function wipe(state: SimulationState, record: ProcessRecord, by: number, cause: 
   record.lastEvent = undefined;
 }
 
-/** Carries out the first handover, which is this restart. */
+/** Restarts the wiped process. Its restart must be the first entry of `state.handovers`, and is removed from there. */
 export function finishWipe(state: SimulationState, { to, fault, cause }: Extract<Handover, { kind: 'restart' }>): void {
   state.handovers = state.handovers.rest();
   start(state, present(state.records[to], 'wiped process'), 'recover', fault, cause);

@@ -23,7 +23,10 @@ export function resolveOptions(protocol: Protocol, scenario: Values & Cast, proc
   return values;
 }
 
-/** The value that a process has unless it has one of its own. */
+/**
+ * An option's value for a process that does not override it. With `scalesWith`, it is scaled by the process's override
+ * of that other option.
+ */
 export function inheritedValue(
   option: OptionDefinition,
   protocol: Protocol,
@@ -48,7 +51,7 @@ export const optionsByProcess = memoize(
   (protocol, scenario) => [scenario, protocol],
 );
 
-/** How claims read a scenario's options. */
+/** The `option` and `optionValues` functions through which claims read a scenario's options. */
 export function optionReaders(protocol: Protocol, scenario: Values & Cast): Pick<LiveWorld, 'option' | 'optionValues'> {
   const { processes, clients } = scenario;
   const options = resolveOptions(protocol, scenario);

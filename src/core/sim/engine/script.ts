@@ -7,7 +7,7 @@ import { NOT_AGAIN, Requests } from './requests.ts';
 
 export interface Phase {
   readonly at: TrueTime;
-  /** An index of the faults, or for `request` of the workload. */
+  /** An index into `faults`, or into `workload` if the phase is `request`. */
   readonly fault: number;
   /** `filter` and `request` only resolve their line, and record no event. */
   readonly phase: 'begin' | 'end' | 'filter' | 'request';
@@ -15,13 +15,15 @@ export interface Phase {
 
 export interface Script {
   readonly phases: readonly Phase[];
-  /** Those after the end of the run. */
+  /** The phases after the end of the run. */
   readonly later: readonly Phase[];
   readonly requests: Requests;
   /** Indices of the faults on single messages, by address, in scenario order. */
   readonly onMessage: ReadonlyMap<Address, readonly number[]>;
   readonly filters: readonly Filter[];
-  /** By the time of faults with an `afterEvent`: the earliest such event. */
+  /**
+   * Maps the time of each fault that has an `afterEvent` to the earliest `afterEvent` among the faults at that time.
+   */
   readonly interruptions: ReadonlyMap<TrueTime, number>;
 }
 
@@ -33,7 +35,10 @@ interface Filter {
   readonly matches: (sent: Sent) => boolean;
 }
 
-/** In one instant, a filter is there before a trigger sends, and a request finds its server after the faults. */
+/**
+ * The order within one instant. Filters come first, so that they catch messages sent by a trigger. Requests come last,
+ * so that they choose their server after the faults have taken effect.
+ */
 const RANKS = { filter: 0, begin: 1, end: 1, request: 2 };
 
 const NO_LINES = { phases: [], later: [], onMessage: new Map(), filters: [], interruptions: new Map() };
@@ -53,7 +58,10 @@ export function writeScript(scenario: Scenario): Script {
   return script;
 }
 
-/** `script` is that of `before`, to which `scenario` only adds lines and time. It reads only the added lines. */
+/**
+ * Extends the script of `before` to `scenario`, which may only append lines and extend the duration. Only the appended
+ * lines are read.
+ */
 export function extendScript(
   script: Omit<Script, 'requests'>,
   before: Pick<Scenario, 'faults' | 'workload'>,
@@ -76,7 +84,7 @@ export function extendScript(
   };
 }
 
-/** Each with its index in the scenario. */
+/** Faults or requests, each paired with its index in the scenario. */
 type Lines<Line> = readonly (readonly [index: number, line: Line])[];
 
 function linesFrom<Line>(first: number, lines: readonly Line[]): Lines<Line> {

@@ -1,4 +1,7 @@
-/** Converts between a line as it was written and the plain line that stands for it (docs/dev/adr/staging.md). */
+/**
+ * Converts between a line as the user wrote it and its plain form, which has concrete processes and times
+ * (docs/dev/adr/staging.md).
+ */
 
 import { isSame } from '../../base/is-same.ts';
 import type { ConditionMet, ProcessId, Scenario, Staging, TrueTime, Written } from '../../model/scenario.ts';
@@ -16,19 +19,22 @@ import {
   withTimes,
 } from './lines.ts';
 
-/** The process whose step made the condition true. */
+/** The word for the process whose step made the condition true. */
 export const IT = 'it';
-/** In a partition, the processes that it does not name. */
+/** The word for all the processes that a partition does not name. */
 export const REST = 'rest';
 
 /** The time of a line that has not begun: far after the end of any run, µs. */
 export const UNRESOLVED = 1_000_000_000;
-/** No run has so many events. */
+/** A placeholder message number, higher than any run reaches. */
 const NEVER_SENT = 2_000_000;
 
 type Cast = Pick<Scenario, 'processes' | 'clients'>;
 
-/** The line before a run has resolved it. A line that leaves nothing open is plain. */
+/**
+ * The unresolved form of a written line, with placeholder processes and times. A line that has nothing to resolve is
+ * returned as it is.
+ */
 export function staged<One extends Line>({ line, condition }: Written<One>, { processes, clients }: Cast): One {
   const lanes = [...processes, ...clients];
   const words = processesIn(line);
@@ -54,12 +60,15 @@ export function isUnresolved(line: Line): boolean {
   return timesOf(line)[0] >= UNRESOLVED;
 }
 
-/** Whether the run has resolved it, wherever a view has put it since. */
+/** Whether the run has resolved the line's start time. Later edits of that time by a view are ignored. */
 export function hasBegun(line: Line): boolean {
   return !isUnresolved(line.staged?.plain ?? line);
 }
 
-/** An edit of a plain field replaces what was written for it, so code that moves or ends a line need not know more. */
+/**
+ * The written form of a line. Fields edited since the run resolved it override the written ones, so code that moves or
+ * ends a line does not need to know about staging.
+ */
 export function writtenOf<One extends Line>(edited: One): Written<One> {
   const staging = stagingOf(edited);
   if (staging === undefined) return { line: edited };
@@ -85,7 +94,7 @@ export function withoutIt<One extends Line>(line: One, met: ConditionMet | undef
   return { ...withProcesses(line, named), ...(messages && { message: withPlaces(messages, named) }) };
 }
 
-/** The line as it was written before `newcomers` were given their sides in a partition. */
+/** The written form of a line, with `newcomers` removed from the groups if it is a partition. */
 export function writtenWithout(one: Line, newcomers: readonly ProcessId[]): Written<Line> {
   const written = writtenOf(one);
   const { line } = written;
@@ -94,12 +103,12 @@ export function writtenWithout(one: Line, newcomers: readonly ProcessId[]): Writ
   return { ...written, line: { ...line, groups } };
 }
 
-/** Whether two lines say the same, however far each is resolved. */
+/** Whether two lines have the same written form, no matter how far each is resolved. */
 export function isSameLine(one: Line | undefined, other: Line | undefined): boolean {
   return one === other || (one !== undefined && other !== undefined && isSame(writtenOf(one), writtenOf(other)));
 }
 
-/** The time at which a line is to begin. undefined: it waits for its condition. */
+/** The time at which a line should begin, or undefined while it waits for its condition. */
 export function dueOf(line: Line): TrueTime | undefined {
   const { line: written = line, condition, met } = line.staged ?? {};
   const [at] = timesOf(written);
@@ -108,19 +117,22 @@ export function dueOf(line: Line): TrueTime | undefined {
   return met && met.at + (isImmediate(line) ? 0 : Math.max(at, 1));
 }
 
-/** A fault on a kind of message also hits those that are sent in the step that makes its condition true. */
+/**
+ * Whether the line is a conditional fault on a kind of message, without a delay. Such a fault also hits the messages
+ * sent in the very step that makes its condition true.
+ */
 export function isImmediate({ staged }: Line): boolean {
   return staged?.condition !== undefined && timesOf(staged.line)[0] === 0 && messagesIn(staged.line) !== undefined;
 }
 
-/** The `afterEvent` of a fault, also before it has begun. */
+/** The `afterEvent` of a fault. This also works for a staged fault that has not begun yet. */
 export function eventBefore(line: Line): number | undefined {
   if (!('kind' in line)) return undefined;
   const { met, line: written } = line.staged ?? {};
   return met?.isWithinInstant && written?.at === 0 && !isImmediate(line) ? met.event : line.afterEvent;
 }
 
-/** Whether the fault is on every message of a kind, and so has a length. */
+/** Whether the fault hits every message of a kind, and therefore has a duration. */
 export function hitsMany({ staged }: Line): boolean {
   const [first] = (staged && messagesIn(staged.line)?.split(' ')) ?? [];
   return first !== undefined && ordinalIn(first) === undefined;
@@ -132,17 +144,20 @@ export function hasStaged({ faults, workload }: Pick<Scenario, 'faults' | 'workl
 
 const sources = new WeakMap<Scenario, Scenario>();
 
-/** A run's scenario is replaced whenever a line is resolved or it is watched for longer. This is the one that it began with. */
+/**
+ * The scenario that a run started with. The run replaces its scenario object whenever it resolves a line or is extended
+ * past its end.
+ */
 export function sourceOf(scenario: Scenario): Scenario {
   return sources.get(scenario) ?? scenario;
 }
 
-/** Use it in place of `===`, to ask whether a scenario has been edited. */
+/** Use this instead of `===` to check whether a scenario has been edited. Resolving or extending it is not an edit. */
 export function isSameScenario(one: Scenario | undefined, other: Scenario | undefined): boolean {
   return (one && sourceOf(one)) === (other && sourceOf(other));
 }
 
-/** The scenario with more time, as it is when a run is watched past its end. That is no edit. */
+/** The scenario with a longer duration, for watching a run past its end. `isSameScenario` treats both as the same. */
 export function watchedUntil(scenario: Scenario, duration: TrueTime): Scenario {
   const next = { ...scenario, duration };
   sources.set(next, sourceOf(scenario));
@@ -151,7 +166,7 @@ export function watchedUntil(scenario: Scenario, duration: TrueTime): Scenario {
 
 type Change = <One extends Line>(line: One, index: number, list: 'faults' | 'workload') => One;
 
-/** The same scenario, further or less far resolved. Lists that stay the same keep their identity. */
+/** Applies `change` to each staged line. This does not count as an edit. Unchanged lists keep their identity. */
 export function withStaged(scenario: Scenario, change: Change): Scenario {
   const changed = <One extends Line>(lines: readonly One[], list: 'faults' | 'workload') => {
     const next = lines.map((line, index) => (line.staged ? change(line, index, list) : line));
@@ -165,12 +180,12 @@ export function withStaged(scenario: Scenario, change: Change): Scenario {
   return next;
 }
 
-/** Forgets what a run has resolved, but takes from `past` the lines that are written alike there. */
+/** Resets staged lines to unresolved. If `past` has the same written line at the same index, that line is reused. */
 export function unresolved(scenario: Scenario, past?: Scenario): Scenario {
   if (!hasStaged(scenario)) return scenario;
   return withStaged(scenario, (line, index, list) => {
     const known = past?.[list][index];
-    // Lines that are written alike are of one type.
+    // Two lines with the same written form have the same type.
     return isSameLine(known, line) ? (known as typeof line) : staged(writtenOf(line), scenario);
   });
 }

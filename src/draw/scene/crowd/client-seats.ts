@@ -1,4 +1,4 @@
-/** Seats new clients in the clients' place of a ring. */
+/** Positions added clients in the gap that a ring reserves for clients. */
 
 import { least, range } from 'd3';
 import { type Box, between, boxAt, contains, distance, distanceToBox } from '../../../core/base/geometry.ts';
@@ -8,13 +8,13 @@ import type { ProcessBoxes } from '../layout/process-boxes.ts';
 import type { CrowdLayout } from './layout.ts';
 import { discBox, type Seat } from './seats.ts';
 
-/** How much of their usual distance the clients keep when they share the place, the most first. */
-const CLOSENESS = range(20, 4, -1).map((step) => step / 20);
+/** Factors to try for the spacing between clients when there are too few seats, from 1 downwards. */
+const SPACING_FACTORS = range(20, 4, -1).map((step) => step / 20);
 
 /**
- * The discs of those `clients` that the layout has not seated. Each takes the free seat that is nearest to its server.
- * If the seats are too few, all clients move closer together. A client that first asks a server across the ring gets no
- * seat. It stands beside that server, or else no wall could part the two from the others.
+ * The discs of the `clients` that have no seat in the layout. Each takes the free seat nearest to its server. If there
+ * are too few seats, all clients move closer together. A client whose first server is not next to the clients' gap gets
+ * no seat. It is placed beside that server, because otherwise no wall could separate the two from the others.
  */
 export function seatClients(layout: CrowdLayout, clients: readonly ProcessId[], { servers }: Places): ProcessBoxes {
   const { seats, clientSeats } = layout;
@@ -41,7 +41,7 @@ function sharedSeats(layout: CrowdLayout, ids: readonly ProcessId[]): ProcessBox
   const first = seats[0];
   const last = seats.at(-1);
   if (first === undefined || last === undefined) return new Map();
-  const rows = CLOSENESS.map((closeness) => {
+  const rows = SPACING_FACTORS.map((closeness) => {
     const step = closeness / (seats.length - 1);
     const width = Math.min(2 * first.radius, step * distance(first, last));
     const centreAt = (index: number) => between(first, last, 0.5 + (index - (ids.length - 1) / 2) * step);
@@ -54,7 +54,7 @@ function alongRow(a: Seat, b: Seat): number {
   return a.x + a.y - (b.x + b.y);
 }
 
-/** Only the servers' discs count. Their text blocks give way. */
+/** Whether the box is inside the area and overlaps no server's disc. Text blocks are ignored, because they can move. */
 function isFree(box: Box, { seats, area }: CrowdLayout): boolean {
   return contains(area, box) && seats.every((seat) => seat.isClient || distanceToBox(seat, box) >= seat.radius);
 }

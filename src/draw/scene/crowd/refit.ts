@@ -1,4 +1,6 @@
-/** Seats a run's processes on the ring of its room. Text blocks give way, and discs stay. */
+/**
+ * Fits a run's processes into the ring that was laid out for its room. Text blocks may move or shrink; discs stay put.
+ */
 
 import { present } from '../../../core/base/assert.ts';
 import {
@@ -22,7 +24,7 @@ import { discBox, type Seat, seatAt } from './seats.ts';
 import { type Detail, textBlockSize } from './text-block.ts';
 
 const NEW_CLIENT_RADIUS = 28;
-/** The box inside the ring, which is left to the links. */
+/** The size of the box inside the ring that is kept free for links, as a fraction of the ring's size. */
 const INNER_SHARE = 0.75;
 const SIDES = ['left', 'right', 'above', 'below'] as const;
 const ALL_LINES: Detail = { lines: Infinity, hasNotes: false, hasSmallDisc: false };
@@ -67,12 +69,12 @@ export function refitCrowd(base: CrowdLayout, needs: SpaceNeeds, places: Places,
     const choices = [
       ...(kept ? sizes.map((size) => seated(size, kept.side)) : []),
       ...whole.slice(0, -1),
-      // Arrows would cross a client's request inside the ring, so it rather stays outside and loses its label.
+      // Inside the ring, arrows would cross a client's request. Prefer to keep it outside, even without its label.
       ...(kept?.isClient && kept.textBlock.height > 0 ? [seated(kept.textBlock, kept.side)] : []),
       ...whole.slice(-1),
       ...onSides(sizeAt({ hasNotes: false, lines: 1 })),
     ];
-    // Inside the ring, the words of many clients would cover the links.
+    // When clients are packed together, keep their text outside the ring, where it does not cover the links.
     const isAllowed = ({ side }: Seat) => !isShared || outer === undefined || side === outer;
     const seat = choices.filter(isAllowed).find(fits) ?? seated(NO_TEXT_BLOCK, 'below');
     textBlocks.set(id, seat.textBlock);

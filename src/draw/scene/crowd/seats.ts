@@ -32,7 +32,7 @@ export interface Ring {
   readonly seats: readonly Seat[];
   /** The bounding box of the ellipse. */
   readonly outline: Box;
-  /** The clients' place: its seats in the order in which they are taken, the taken ones included. */
+  /** All the seats in the gap reserved for clients, occupied or not, in the order in which they are filled. */
   readonly clientSeats: readonly Seat[];
   /** The shortest distance between two discs; negative if anything overlaps. */
   readonly gap: number;
@@ -40,18 +40,18 @@ export interface Ring {
   readonly crossedTextBlocks: number;
 }
 
-/** Where a member stands: at an angle of the ring, in turns, and `along` px clockwise from there. */
-interface Stand {
+/** A member's position: an angle on the ring, in turns, plus an offset of `along` px in the clockwise direction. */
+interface RingPosition {
   readonly member: Member;
   readonly turn: number;
   readonly along: number;
-  /** It is kept free for a client that may come. */
+  /** The position is reserved for a client that may be added later. */
   readonly isSpare: boolean;
 }
 
 const CLIENT_GAP = 12;
 const TEXT_BLOCK_GAP = 7;
-const MAX_UNTURNED = 5;
+const MAX_WITH_FIXED_ROTATION = 5;
 /** Thresholds to try. A text block goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
 const SIDE_LIMITS = [0.1, -1, 0.8, 2];
 /** The ellipse's maximum aspect ratio. With a visible outline it stays almost circular. */
@@ -61,19 +61,19 @@ const WIDEST = { withLine: 1.2, withoutLine: 2.4 };
 export function seatRing(members: readonly Member[], area: Box, hasLine: boolean): Ring {
   const servers = members.filter(({ isClient }) => !isClient);
   const clients = members.filter(({ isClient }) => isClient);
-  // The clients' place is an opening in the ring, at the left or at the bottom.
+  // Clients sit in a gap in the ring, at the left or at the bottom.
   const count = members.length;
   const squeeze = clients.length === 1 && count < 8 ? 0.2 : 0;
   const step = 1 / (count - 2 * squeeze);
   const opening = ((clients.length + 1) / 2 - squeeze) * step;
-  // A few discs have one rotation, so that they stand alike in all runs.
-  const free = count <= MAX_UNTURNED ? [count % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
-  const keepsLeft = servers.length <= MAX_UNTURNED && area.width > area.height;
+  // A small ring always has the same rotation, so that it looks the same in every run.
+  const free = count <= MAX_WITH_FIXED_ROTATION ? [count % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
+  const keepsLeft = servers.length <= MAX_WITH_FIXED_ROTATION && area.width > area.height;
   const starts = clients.length === 0 ? free : keepsLeft ? [0.75 + opening] : [0.75 + opening, 0.5 + opening];
   const rings = starts.flatMap((start) => {
     const stands = [
       ...servers.map((member, index) => ({ member, turn: start + index * step, along: 0, isSpare: false })),
-      ...clientStands(clients, start - opening, step),
+      ...clientPositions(clients, start - opening, step),
     ];
     return SIDE_LIMITS.map((limit) => fitRing(stands, limit, area, hasLine));
   });
@@ -81,8 +81,8 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
   return rings.reduce((best, ring) => (score(ring) > score(best) + 0.15 * Math.abs(score(best)) ? ring : best));
 }
 
-/** Their place has at least three seats. The spare ones are on both sides of one client, or between two. */
-function clientStands(clients: readonly Member[], middle: number, step: number): readonly Stand[] {
+/** The clients' positions, plus spare ones to make at least three: on both sides of a single client, or between two. */
+function clientPositions(clients: readonly Member[], middle: number, step: number): readonly RingPosition[] {
   const taken = clients.map((member, index) => {
     return { member, turn: middle + (index - (clients.length - 1) / 2) * step, along: 0, isSpare: false };
   });
@@ -102,7 +102,7 @@ export function seatBoxes(seat: Seat): readonly Box[] {
   return seat.textBlock.height === 0 ? [discBox(seat)] : [discBox(seat), seat.textBlock];
 }
 
-function fitRing(stands: readonly Stand[], sideLimit: number, area: Box, hasLine: boolean): Ring {
+function fitRing(stands: readonly RingPosition[], sideLimit: number, area: Box, hasLine: boolean): Ring {
   const spokes = stands.map(({ member, turn, along, isSpare }) => {
     const [sin, cos] = sinCos(turn);
     const side: Seat['side'] =

@@ -1,4 +1,4 @@
-/** The line of a message's arrow, in one code for every form: its colour, its width, its dashes and its end. */
+/** Draws a message's arrow. All scene forms share this code for its colour, width, dashes and tip. */
 
 import type { Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
@@ -11,11 +11,11 @@ import { drawArrow, drawCross, headOf, headRoom } from './arrow.ts';
 export interface RoutedArrow extends FocusArrow {
   /** From the sender's edge to the receiver's. */
   readonly points: readonly Point[];
-  /** On the timeline, whose arrows have no `message`. */
+  /** The send event. Set only on the timeline, where arrows have no `message`. */
   readonly send?: EventId;
   /** The points end where the message is lost, or will arrive. */
   readonly endsAtFate?: boolean;
-  /** It is dashed whatever its fate, because that is still to come. */
+  /** Draws the arrow dashed whatever its `fate`, because the message has not yet arrived or been lost. */
   readonly isDashed?: boolean;
   /** Defaults to a colour chosen by the arrow's fate, tone and weight. */
   readonly color?: Color | undefined;
@@ -26,11 +26,11 @@ export const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
 const PAST_WIDTHS = { key: 2.4, chain: 1.5, sibling: 1 };
 /** A message that has just been sent is drawn this far along its way, so that it is clear of its sender. */
 const HEAD_START = 0.25;
-/** The way that a lost or overdue message has not travelled. */
-const REST = { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 };
-/** Of the way ahead of a message that still travels. */
+/** The style of the part of the path that a lost or overdue message has not travelled. */
+const UNTRAVELLED_STYLE = { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 };
+/** The opacity of the path ahead of a message in flight. */
 const AHEAD_OPACITY = 0.45;
-/** The share of its way that a lost or overdue message is drawn. */
+/** The fraction of its path that is drawn for a lost or overdue message. */
 const PART_WAY = 0.7;
 export const CROSS = 6;
 const SMALL_CROSS = 4.5;
@@ -48,7 +48,9 @@ export function isStopped({ fate, message }: FocusArrow): boolean {
   return fate === 'lost' || message?.blockedAt !== undefined;
 }
 
-/** A message that still travels towards a wall needs no cross: its way ends there. */
+/**
+ * Whether the arrow ends in a cross. A message in flight towards a wall has none, because its path ends at the wall.
+ */
 export function hasCross(arrow: RoutedArrow): boolean {
   if (arrow.progress !== undefined && arrow.endsAtFate) return false;
   return isStopped(arrow) || arrow.fate === 'crashed';
@@ -60,12 +62,15 @@ export function endOf(arrow: RoutedArrow, track: Track): number {
   return !arrow.endsAtFate && (isStopped(arrow) || arrow.fate === 'missing') ? PART_WAY : 1;
 }
 
-/** The share of its arrow at which a message with this progress is drawn. */
+/** The fraction of the arrow's length at which a message with this progress is drawn. */
 export function reachedShare(progress: number): number {
   return HEAD_START + (1 - HEAD_START) * progress;
 }
 
-/** Solid has ended. Dashed is on its way, and has come as far as its dot. */
+/**
+ * The line is solid once the message has arrived or been lost. A message in flight is dashed, with a dot at its
+ * position.
+ */
 export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
   const { fate, weight, progress, isPast } = arrow;
   const track = trackThrough(arrow.points);
@@ -96,14 +101,14 @@ export function drawLine(arrow: RoutedArrow, unit = 1): readonly Shape[] {
     ];
   }
   const way = upTo(track, end);
-  const rest = end < 1 && fate !== 'crashed' ? drawArrow(track.points, color, REST) : [];
+  const rest = end < 1 && fate !== 'crashed' ? drawArrow(track.points, color, UNTRAVELLED_STYLE) : [];
   // A message that was never sent has no arrowhead, to distinguish it from a real one.
   // A line that is too short for a head is drawn without one, unless it is faint anyway.
   const hasHead = cross.length === 0 && fate !== 'silent' && (isFaint || headOf(way, strokeWidth) !== undefined);
   return [...rest, ...(hasHead ? drawArrow(way, color, paint) : [line(way, { ...paint, stroke: color })]), ...cross];
 }
 
-/** It is a path, so that the page can move it as it moves the line. */
+/** The dot of a message in flight. It is a path, not a circle, so that the page can animate it like the line. */
 function drawMark({ x, y }: Point, radius: number, color: Color): Shape {
   const half = (sign: number) => `a${rounded(radius)} ${rounded(radius)} 0 0 1 ${sign * 2 * rounded(radius)} 0`;
   return path(`M${rounded(x - radius)} ${rounded(y)}${half(1)}${half(-1)}z`, { fill: color, isHead: true });

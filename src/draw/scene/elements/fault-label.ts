@@ -1,4 +1,4 @@
-/** The name of a wall or of a faulty link. It is square and tinted, as no message's label is. */
+/** The label of a wall or a faulty link. It has square corners and a tinted background, unlike message labels. */
 
 import { type Box, centreOf, type Size } from '../../../core/base/geometry.ts';
 import { soft } from '../../colors.ts';
@@ -9,7 +9,7 @@ export function faultLabelSize(words: string): Size {
   return { width: textWidth(words, FONTS.strong) + 12, height: 20 };
 }
 
-/** It is filled while the sentence tells its fault. Without a place it is not drawn. */
+/** The label is filled while the current sentence is about its fault (`isTold`). Nothing is drawn without a `place`. */
 export function drawFaultLabel(words: string, place: Box | undefined, isTold = false): readonly Shape[] {
   if (place === undefined) return [];
   return [

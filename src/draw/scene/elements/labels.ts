@@ -24,9 +24,9 @@ export interface Occupied {
   readonly arrows: (readonly Point[])[];
   /** The lines of partitions, at which lost messages end. */
   readonly walls: Segment[];
-  /** The links that will be drawn with a fault. The labels of arrows keep off them. */
+  /** The links that will be drawn as faulty. Arrow labels avoid them. */
   readonly faulty?: readonly (readonly Point[])[];
-  /** What the picture adds to the cost of a place for an arrow's label. */
+  /** An extra cost, specific to the picture, for placing an arrow's label in this box. */
   readonly costOf?: (box: Box, track: Track) => number;
 }
 
@@ -61,18 +61,18 @@ export function isFree(box: Box, occupied: Occupied, margin?: number): boolean {
   );
 }
 
-interface Claim {
+interface PlacementOptions {
   /** The least distance from a card. */
   readonly margin?: number;
   /** If no place is free, the label may lie on a line. */
   readonly mayCoverLines?: boolean;
 }
 
-/** Takes the first free one of a label's places, which are in the order of preference. */
+/** Returns the first free place and marks it as occupied. `places` is in order of preference. */
 export function claimPlace<Place extends Box | { readonly box: Box }>(
   places: readonly Place[],
   occupied: Occupied,
-  { margin, mayCoverLines }: Claim = {},
+  { margin, mayCoverLines }: PlacementOptions = {},
 ): Place | undefined {
   const boxOf = (place: Box | { readonly box: Box }) => ('box' in place ? place.box : place);
   const found =
@@ -111,10 +111,10 @@ export function placesAround(box: Box, size: Size): readonly Box[] {
   return centres.map((centre) => boxAt(centre, size));
 }
 
-/** From the side of the frame. */
+/** The margin at the left and right of the frame, px. */
 const EDGE = 8;
 
-/** Row by row, from the top left, where the sentence begins. */
+/** Candidate boxes across the whole frame, row by row. They start at the top left, where the sentence begins. */
 export function placesAcross({ x, y, width, height }: Box, size: Size): readonly Box[] {
   const last = x + width - size.width - EDGE;
   return range(y + 2, y + height, size.height / 2).flatMap((top) =>
