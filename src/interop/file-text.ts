@@ -1,4 +1,4 @@
-/** The text of a user's file, or what the file is instead. */
+/** Decodes a user's file as text, or reports what kind of file it is instead. */
 import { getBOMEncoding, legacyHookDecode, TextEncoder } from '@exodus/bytes/encoding-lite.js';
 import { fail, ok, type Result } from '../core/base/result.ts';
 
@@ -20,7 +20,7 @@ const SIGNATURES: readonly (readonly [string, string])[] = [
 
 const TAR_MAGIC_AT = 257;
 
-/** A log that is truncated while it is written, or whose machine loses power, gets such blocks. */
+/** Blocks of zero bytes appear in a log that was truncated while being written, or whose machine lost power. */
 const ZERO_BLOCK = /\0{4}\0*/g;
 
 const UTF8_MARK_BYTES = 3;
@@ -36,7 +36,7 @@ export function fileText(bytes: Uint8Array): Result<string, string> {
   if (head.startsWith('ustar', TAR_MAGIC_AT) && head.includes('\0')) return fail('is a tar archive, not plain text');
   if (head.startsWith('\xff\xfe\0\0') || head.startsWith('\0\0\xfe\xff')) return fail('is UTF-32: save it as UTF-8');
   const decoded = legacyHookDecode(bytes);
-  // The line before a block was cut off.
+  // A block of zeros may have cut a line short, so end that line.
   const whole = decoded.replace(ZERO_BLOCK, (_, at: number) => (at === 0 || decoded[at - 1] === '\n' ? '' : '\n'));
   const text = whole.replaceAll('\0', '');
   const isOnlyZeros = text === '' && decoded !== '';
@@ -51,7 +51,8 @@ export function fileText(bytes: Uint8Array): Result<string, string> {
 export function lineNotInUtf8(bytes: Uint8Array, text: string): number | undefined {
   const mark = getBOMEncoding(bytes);
   if (!text.includes('\ufffd') || mark?.startsWith('utf-16')) return undefined;
-  // A replacement character that the file itself has is encoded as the same bytes again.
+  // Re-encode the text and find the first byte that differs. A U+FFFD that was really in the file round-trips
+  // unchanged.
   const start = mark === null ? 0 : UTF8_MARK_BYTES;
   const at = new TextEncoder()
     .encode(legacyHookDecode(bytes))

@@ -1,4 +1,4 @@
-/** What an edit has done to the lines and marks that it was not about. */
+/** Finds the side effects of an edit on the scenario's other lines and marks. */
 
 import * as strings from '#strings/changed-lines.ts';
 import { isSame } from '../core/base/is-same.ts';
@@ -18,29 +18,29 @@ import { withNames } from './names.ts';
 import { originOf } from './origin.ts';
 
 export interface Change {
-  /** As it was before the edit. */
+  /** The line or mark as it was before the edit. */
   readonly line: Line | Mark;
   readonly text: string;
-  /** Before the playhead has reached this time, the text would tell the future. */
+  /** Do not show the text before the playhead reaches this time, because it would reveal the future. */
   readonly knownAt: TrueTime;
 }
 
 type Run = Pick<Simulation, 'scenario' | 'protocol'>;
 
-/** When a line acts in a run, and on whom. */
+/** When a line takes effect in a run, and on which target. */
 interface Place {
   readonly at: TrueTime;
   readonly until: TrueTime | undefined;
   readonly target: unknown;
   readonly label: string;
-  /** It is due, but finds nothing to do, as a restart of a process that is up. */
+  /** The line is due but has no effect, such as a restart of a process that is up. */
   readonly isMoot?: boolean;
 }
 
 const MAX_QUOTED = 40;
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** An edit of the processes takes their lines with it. Any other edit rewrites only the lines that it is about. */
+/** The lines that were removed or rewritten because the edit changed the processes. Other edits never do that. */
 export function rewrittenLines(before: Run, after: Run): readonly Change[] {
   const cast = castOf(before.scenario);
   if (isSame(cast, castOf(after.scenario))) return [];
@@ -48,7 +48,7 @@ export function rewrittenLines(before: Run, after: Run): readonly Change[] {
   const targetOf = (line: Line) => processesIn(writtenOf(line).line).filter((id) => !isNew(id));
   const isNew = (id: string) => !cast.includes(id) && castOf(after.scenario).includes(id);
   return linesOnlyIn(before.scenario, after.scenario).flatMap((line) => {
-    const successors = added.filter((one) => isSame(sortOf(one), sortOf(line)));
+    const successors = added.filter((one) => isSame(matchKeyOf(one), matchKeyOf(line)));
     if (successors.some((one) => isSame(targetOf(one), targetOf(line)))) return [];
     const [next] = successors;
     const label = labelOf(before, line);
@@ -58,8 +58,8 @@ export function rewrittenLines(before: Run, after: Run): readonly Change[] {
 }
 
 /**
- * The user's lines and marks that are written as before, but act at another time or on others. Both runs have ended. A
- * fault that still waits for its message at `playhead` has neither a time nor a target yet.
+ * The user's lines and marks whose text is unchanged, but which now act at another time or on another target. Both runs
+ * must have ended. A fault that is still waiting for its message at `playhead` is skipped.
  */
 export function displacedLines(
   before: Simulation,
@@ -82,7 +82,7 @@ export function displacedLines(
 
 function displaced(line: Line, before: Simulation, after: Simulation): readonly Change[] {
   const newcomers = castOf(after.scenario).filter((id) => !castOf(before.scenario).includes(id));
-  // Lines that are written alike keep their order.
+  // Lines with the same written form are matched by their order.
   const twinsIn = ({ scenario }: Run) =>
     linesIn(scenario).filter((one) => one === line || isSame(writtenWithout(one, newcomers), writtenOf(line)));
   const twin = twinsIn(after).at(twinsIn(before).indexOf(line) - twinsIn(before).length);
@@ -90,7 +90,7 @@ function displaced(line: Line, before: Simulation, after: Simulation): readonly 
   if (twin === undefined || old === undefined) return [];
   const now = placeOf(after, twin, newcomers);
   if (now === undefined) {
-    // Its old target would name a process that it never hits now.
+    // Use the label without the old target, which would name a process that the line no longer hits.
     const label = twin.staged?.condition === undefined ? old.label : labelOf(after, twin);
     return [{ line, text: strings.hasNoTarget(label), knownAt: NEVER }];
   }
@@ -99,7 +99,7 @@ function displaced(line: Line, before: Simulation, after: Simulation): readonly 
   return move === undefined ? [] : [{ line, ...move }];
 }
 
-/** undefined: the page would show the same times for both. */
+/** Describes how a line has moved. Undefined if the target and the displayed times are the same. */
 function tellMove(old: Place, now: Place): Omit<Change, 'line'> | undefined {
   const [from, to] = [timeText(old.at), timeText(now.at)];
   if (!isSame(old.target, now.target)) return { text: strings.isNowAt(old.label, now.label, to), knownAt: now.at };
@@ -111,7 +111,10 @@ function tellMove(old: Place, now: Place): Omit<Change, 'line'> | undefined {
   return isSameEnd ? undefined : { text: strings.nowEnds(old.label, end), knownAt: now.until };
 }
 
-/** undefined: it has no time or no target in this run. The target leaves out `newcomers`, which an edit has added. */
+/**
+ * Undefined if the line has no time or no target in this run. `newcomers`, the processes that the edit added, are left
+ * out of the target.
+ */
 function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = []): Place | undefined {
   if (isUnresolved(line)) return undefined;
   const [at, until] = timesOf(line);
@@ -134,7 +137,7 @@ function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = [])
   };
 }
 
-/** The user's own words and notes. A mark without words, such as one that hides a lane, is not missed. */
+/** The user's own marks that have moved or are lost. Marks without text, such as one that hides a lane, are ignored. */
 function displacedMarks(before: Simulation, after: Simulation): readonly Change[] {
   const eventOf = ({ trace }: Simulation, { event, on }: PlacedMark) =>
     [event, on].map((id) =>
@@ -157,15 +160,18 @@ function displacedMarks(before: Simulation, after: Simulation): readonly Change[
     });
 }
 
-/** With the processes that it hits, and without its role or condition. */
+/** A label for the line. If it is resolved, the label names the actual processes instead of the role or condition. */
 function labelOf(run: Run, line: Line): string {
   const isPlain = !isUnresolved(line) && !hitsMany(line);
   if ('kind' in line) return faultLabels(run.protocol, run.scenario)(isPlain ? without(line, 'staged') : line);
   return withNames(run, `${line.client}: ${requestText(line)}${line.via ? ` → ${line.via}` : ''}`);
 }
 
-/** What stays of a line when only its processes change. An isolation may become a partition. */
-function sortOf(one: Line): unknown {
+/**
+ * A key that stays the same when an edit of the processes rewrites the line. An isolation may become a partition, so
+ * both have the same key.
+ */
+function matchKeyOf(one: Line): unknown {
   const { line, condition } = writtenOf(one);
   const isSplit = 'kind' in line && (line.kind === 'isolate' || line.kind === 'partition');
   const what = isSplit || ('kind' in line ? [line.kind, processesIn(line)] : [line.client, requestText(line)]);

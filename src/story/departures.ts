@@ -1,4 +1,7 @@
-/** How a run departs from the published algorithm. Pictures say so, or the real algorithm would look wrong. */
+/**
+ * Describes how a run differs from the published algorithm. Pictures show this, so that the real algorithm is not
+ * blamed.
+ */
 
 import * as strings from '#strings/claims.ts';
 import * as mapStrings from '#strings/map.ts';
@@ -21,7 +24,7 @@ export interface Departure {
   readonly source: string;
 }
 
-/** For all expressions of a brief text together, in characters. */
+/** The total number of characters for all expressions in `briefDepartures`. */
 const BRIEF_LENGTH = 60;
 
 export function departuresOf(run: Run): readonly Departure[] {
@@ -39,7 +42,9 @@ function tellLine({ says, expression, owner, isOriginal }: ChangedRule): string 
     : strings.forOneProcess(owner, tellChange(sentence, expression));
 }
 
-/** A bare `true` after a rule's sentence would read as if that sentence held. */
+/**
+ * Words `true` and `false` specially, because a bare `true` after a rule's sentence would read as "this rule holds".
+ */
 function tellChange(says: string, expression: string): string {
   if (expression === 'true') return strings.ruleIsUnchecked(says);
   return expression === 'false' ? strings.ruleNeverApplies(says) : strings.ruleIsNow(says, expression);
@@ -66,7 +71,7 @@ export function briefDepartures(run: Run): string {
   ]);
 }
 
-/** What replaces the rules that only this value of an option has: a flaw's title, or the user's own rule. */
+/** Describes what changes the rules that apply only with this option value: the user's own rule, or a flaw's title. */
 export function departureFrom(run: Run, option: string, value: OptionValue): string | undefined {
   const listing = (run.protocol.listing ?? []).filter(
     ({ needs }) => needs?.option === option && isSame(needs.values, [value]),
@@ -84,11 +89,11 @@ export interface ChangedRule extends RuleDefinition {
   /** The name of that process. */
   readonly owner: string | undefined;
   readonly expression: string;
-  /** One process keeps the rule that the others have changed. */
+  /** The line gives one process the original rule, while the others have a changed one. */
   readonly isOriginal: boolean;
 }
 
-/** Without a line that only undoes a flaw for all processes. */
+/** The changed rules. A line that only restores the original rule for all processes, undoing a flaw, is left out. */
 export function changedRules(run: Run): readonly ChangedRule[] {
   return linesWithRules(run.scenario, run.protocol).flatMap(({ rule, process, text }) => {
     const isOriginal = isSameRule(rule, text);

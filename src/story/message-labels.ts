@@ -1,4 +1,6 @@
-/** With `labels types`, a message's label begins with its type, as papers write it. The narrator's words stay. */
+/**
+ * With `labels types`, a message's label begins with its type, as in papers. The narrator's sentences do not change.
+ */
 
 import { memoize } from '../core/base/memoize.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -22,12 +24,15 @@ const byType = memoize(
   }),
 );
 
-/** The label of a message for which the lab has the words `caption`. */
+/** The label of a message whose normal caption is `caption`. */
 export function messageLabel(scenario: Choice, type: string, caption: string): string {
   return scenario?.labels ? typeLabel(type, caption) : caption;
 }
 
-/** The type replaces the first words if it has them too: `RequestVote`, `Prepare 1.P2`, but `Decision: commit`. */
+/**
+ * Prefixes the caption with the type, as in `Decision: commit`. If the caption already starts with words of the type,
+ * the type replaces them, as in `RequestVote` or `Prepare 1.P2`.
+ */
 function typeLabel(type: string, caption: string): string {
   const word = [type, ...inWords(type).split(' ')].join('|').replace(/[^\w|]/g, '.');
   const repeated = new RegExp(`^(?:(?:${word})(?:[- ]?(?:${word})){0,3}\\??(?![^ :,])|$)`, 'i').exec(caption);

@@ -1,4 +1,4 @@
-/** The title of a scenario as the page shows it: one of the gallery has it in the language of the page, the scenario itself in English. */
+/** The displayed title of a scenario. A gallery run's title is shown in the page's language, but stored in English. */
 import * as strings from '#strings/moments.ts';
 import { lengthText } from '../core/base/words.ts';
 import type { Fault, Scenario } from '../core/model/scenario.ts';
@@ -8,7 +8,7 @@ import { isLasting } from './faults/fault-kinds.ts';
 import { describeFault, faultLabels } from './faults/fault-label.ts';
 import { originOf } from './origin.ts';
 
-/** More would not fit a card. */
+/** The most faults or requests named in a generated title. More would not fit on a card. */
 const MAX_NAMED_LINES = 3;
 
 interface Run {
@@ -23,12 +23,12 @@ export function shownTitle(scenario: Scenario, protocol: ProtocolDefinition): st
   return hasOutdatedTitle({ scenario, protocol }) ? strings.editedFrom(title) : title;
 }
 
-/** Where a run must have a name: that of its protocol, if it has no title. */
+/** A title that is never empty: it falls back to the protocol's title. */
 export function runTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
   return shownTitle(scenario, protocol) || protocol.title;
 }
 
-/** Tells apart the runs in a list. One without a title is named by its first faults, or else by its requests. */
+/** A title that distinguishes runs in a list. An untitled run is named after its first faults, or else its requests. */
 export function listedTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
   const title = shownTitle(scenario, protocol);
   if (title !== '') return title;
@@ -39,7 +39,7 @@ export function listedTitle(scenario: Scenario, protocol: ProtocolDefinition): s
   return named.length === 0 ? protocol.title : strings.titleWithLines(protocol.title, named.join('; '));
 }
 
-/** A title holds for the whole run, but "S4 is down" only until S4 restarts. */
+/** Describes a fault as an event ("S4 crashes"), because a state ("S4 is down") would not be true of the whole run. */
 function asEvent(fault: Fault, protocol: ProtocolDefinition): string {
   if (fault.kind === 'crash') return String(strings.crashes(fault.process));
   const words = describeFault(fault, protocol);
@@ -62,7 +62,9 @@ export function fileTitle(run: Run): string {
   return hasOutdatedTitle(run) ? `edited from ${run.scenario.title}` : run.scenario.title;
 }
 
-/** A title that the user has given stays true. */
+/**
+ * Whether this is an edited gallery run that still has the gallery's title. A title set by the user is never outdated.
+ */
 function hasOutdatedTitle(run: Run): boolean {
   return run.scenario.origin === undefined && originOf(run).isEdited;
 }

@@ -29,7 +29,7 @@ export interface KeptRoom {
   readonly cards: readonly KeptCard[];
   readonly pairs?: readonly KeptPair[];
   readonly focuses?: readonly (readonly KeptArrow[])[];
-  /** With the processes that join it later. */
+  /** The hash ring, including the processes that join it later. */
   readonly circle?: Circle;
   readonly groupDepth?: number;
   readonly keyIcons?: readonly KeyIcon[];
@@ -60,7 +60,7 @@ export const keptRoomsOf = memoize(({ rooms = '' }: ProtocolDefinition): readonl
   rooms.split('\n').flatMap((line) => (line.trim() === '' ? [] : JSON.parse(line))),
 );
 
-/** Without a scene, a layout or the widths of names. The first state has those. */
+/** The stored needs. They lack the scene and the widths of names, which come from the run's first state. */
 export function keptNeeds(room: KeptRoom): SpaceNeeds {
   const pairs = new Map<string, PairNeeds>();
   for (const [a, b, words, hasPointer] of room.pairs ?? []) addPair(pairs, a, b, words, hasPointer === 1);

@@ -1,6 +1,7 @@
 /**
- * The page lays a scene out for its room: the `SpaceNeeds` of a gallery run, which are kept with the protocol, or else
- * an estimate from the first state. No fault, request or new client changes the room, so a link gives the same places.
+ * The page lays out a scene for its "room": the `SpaceNeeds` of a gallery run, stored with the protocol, or else an
+ * estimate from the first state. Faults, requests and added clients do not change the room, so a shared link gives the
+ * same positions.
  */
 
 import { isSame } from '../core/base/is-same.ts';
@@ -29,7 +30,7 @@ type Subject = Pick<Simulation, 'scenario' | 'protocol'>;
 /** An estimate has room for this many clients. */
 const CLIENT_SEATS = 3;
 
-/** undefined: a recorded run. It cannot be edited, so it is laid out for itself. */
+/** Undefined for a recorded run. It cannot be edited, so it is laid out from its own needs. */
 export function roomOf(formOf: FormOf, run: Subject, view?: string): SpaceNeeds | undefined {
   const { scenario, protocol } = run;
   if (protocol.id === PROGRAM_PROTOCOL) return undefined;
@@ -43,7 +44,7 @@ export function roomOf(formOf: FormOf, run: Subject, view?: string): SpaceNeeds 
   return roomFrom(formOf, { scenario: start ?? scenario, protocol }, figure, kept, isPrepared);
 }
 
-/** The same object after an edit, so that the layout is not searched for again. */
+/** Memoized to return the same object after an edit, so that the layout search is not repeated. */
 const roomFrom = memoize(
   (formOf: FormOf, model: Subject, figure: string, kept: KeptRoom | undefined, isPrepared: boolean): SpaceNeeds => {
     const start = startOf(model, figure);
@@ -57,7 +58,10 @@ const roomFrom = memoize(
   ],
 );
 
-/** That of the scenario's own gallery run, or else of the first one that has its shape, if possible with its servers. */
+/**
+ * The stored room of the scenario's own gallery run. Otherwise the first with the same shape, preferably one with the
+ * same servers.
+ */
 function keptRoomFor(run: Subject, figure: string): KeptRoom | undefined {
   const all = keptRoomsOf(run.protocol).filter((room) => room.figure === figure);
   if (all.length === 0) return undefined;
@@ -69,15 +73,18 @@ function keptRoomFor(run: Subject, figure: string): KeptRoom | undefined {
   return fitting.find((room) => room.run === path) ?? fitting.find(hasServers) ?? fitting[0];
 }
 
-/** The form, and the numbers of rows of each kind of server. An option may change them. */
+/** A key for a scene's shape: its form, and the number of rows for each kind of server. Options may change both. */
 export function shapeOf(run: Subject, figure: string): string {
   const clients = regularClients(run.scenario);
-  const { scene, cards } = startOf({ ...run, scenario: undisturbed(run, clients) ?? run.scenario }, figure);
+  const { scene, cards } = startOf({ ...run, scenario: withoutUserActions(run, clients) ?? run.scenario }, figure);
   const servers = cards.filter(({ id }) => run.scenario.processes.includes(id));
   return [formNameOf(scene), ...new Set(servers.map(({ id, rows }) => lettersOf(id) + rows.length).sort())].join(' ');
 }
 
-/** A gallery run with the scenario's servers and options. It is `model` itself if they leave its scene's structure. */
+/**
+ * The gallery scenario `model` with the run's servers and options. If those do not change the scene's structure, it is
+ * `model` itself, apart from the names.
+ */
 function adapted(model: Scenario, run: Subject, figure: string, isOrigin: boolean): Scenario | undefined {
   const { scenario, protocol } = run;
   const { processes, options, processOptions, initial } = scenario;
@@ -85,7 +92,7 @@ function adapted(model: Scenario, run: Subject, figure: string, isOrigin: boolea
   const needsSeat = takesClients(protocol) && !keptRoomsOf(protocol).some((room) => room.figure === figure);
   const usualClients = model.clients.length > 0 || !needsSeat ? model.clients : numbered('C', 1);
   const clients = regular.length > usualClients.length ? regular : usualClients;
-  // Own scenarios come with long names.
+  // Use the scenario's own names unless it comes from this gallery run, because users' names may be long.
   const names = namesOf(isOrigin ? model : scenario, [...processes, ...clients]);
   const { names: usualNames = {} } = model;
   const changed = { ...model, processes, clients, options, processOptions, initial, names };
@@ -105,18 +112,18 @@ function structureOf({ scene, layout, cards }: Content): string {
   return JSON.stringify([formNameOf(scene), layout, cards.map(({ id, rows }) => [id, rows.length])]);
 }
 
-/** The scenario without what a press can add, and with the clients that get a seat. */
+/** The scenario without anything that a user action can add, and with the clients that space is reserved for. */
 function withClientSeats(run: Subject, figure: string): Scenario | undefined {
   const { scenario, protocol } = run;
   const regular = regularClients(scenario);
   const first = [...new Set([...scenario.clients, ...numbered('C', CLIENT_SEATS)])].slice(0, CLIENT_SEATS);
   const clients = takesClients(protocol) && regular.length < first.length ? first : regular;
-  const seated = undisturbed(run, clients) ?? undisturbed(run);
-  // A disc can grow for a longer name, but cards stand too close.
+  const seated = withoutUserActions(run, clients) ?? withoutUserActions(run);
+  // Ignore custom names in a crowd, where a disc can grow later. Cards are too close together for that.
   return seated && startOf({ scenario: seated, protocol }, figure).scene.crowd ? without(seated, 'names') : seated;
 }
 
-function undisturbed({ scenario, protocol }: Subject, clients = scenario.clients): Scenario | undefined {
+function withoutUserActions({ scenario, protocol }: Subject, clients = scenario.clients): Scenario | undefined {
   const plain = without(without(without(asWritten(scenario), 'marks'), 'goal'), 'plot');
   const workload = plain.workload.filter(({ when }) => !('at' in when));
   const names = namesOf(scenario, [...scenario.processes, ...clients]);
@@ -124,7 +131,10 @@ function undisturbed({ scenario, protocol }: Subject, clients = scenario.clients
   return valid.ok ? valid.value : undefined;
 }
 
-/** No press adds a recurring request, so its client has been there from the start. */
+/**
+ * The clients up to the last one with a recurring request. User actions never add such a request, so these clients were
+ * there from the start.
+ */
 function regularClients({ clients, workload }: Scenario): readonly ProcessId[] {
   const last = clients.findLastIndex((id) => workload.some(({ client, when }) => client === id && !('at' in when)));
   return clients.slice(0, last + 1);

@@ -1,4 +1,4 @@
-/** The events of a log with clocks as the steps of a sheet. */
+/** Converts the events of a log with vector clocks to the steps of a sheet. */
 import type { Message } from '../sequences/sequence.ts';
 import type { Step } from '../sequences/sheet/step.ts';
 import { eventWords, type ImportedExecution, type ImportedLog } from './imported-log.ts';
@@ -9,7 +9,7 @@ export interface LoggedEvent {
   readonly id: number;
   /** The id of the event whose message it receives, or −1. */
   readonly cause: number;
-  /** Its host's place in `placesOf`. */
+  /** The index of its host in `placesOf`. */
   readonly process: number;
   /** In the order of `placesOf`. */
   readonly clock: readonly number[];
@@ -28,7 +28,7 @@ export function loggedEvents(log: ImportedLog, execution: ImportedExecution): re
   const events = Array.from({ length }, (_, id): LoggedEvent => {
     const host = hosts[lane[id] ?? 0] ?? '';
     const words = eventWords(log, execution, id);
-    // `vectors` has other numbers than a list whose process counts from 0.
+    // Prefer the list as it was logged. `vectors` has different numbers if the process counts from 0.
     const list = places && fields[id]?.clock?.match(/\d+/g)?.map(Number);
     return {
       id,
@@ -47,7 +47,9 @@ export function loggedEvents(log: ImportedLog, execution: ImportedExecution): re
   return events.some(isEarly) ? events : events.toSorted((one, other) => one.line - other.line);
 }
 
-/** No event may both receive and send. A send's words go on its first arrow, and those of a receipt are left out. */
+/**
+ * No event may be both a receive and a send. A send's text goes on its first arrow, and a receive's text is left out.
+ */
 export function stepsOf(events: readonly LoggedEvent[]): readonly Step[] {
   const arriving = new Map<number, Message>();
   return events.flatMap(({ id, process, words }): readonly Step[] => {

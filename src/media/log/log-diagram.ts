@@ -1,4 +1,7 @@
-/** A small log with clocks as a sheet of vector clocks. The sheet is run, and given only if its stamps are the log's. */
+/**
+ * Converts a small log with vector clocks to a sheet. The sheet is simulated, and returned only if the simulated
+ * timestamps match those in the log.
+ */
 import * as strings from '#strings/log-diagram.ts';
 import { shortened as areShortened } from '#strings/sequence.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
@@ -52,7 +55,10 @@ export async function logDiagram(
   return marks.ok ? ok({ text: sheetText({ ...sheet, marks: marks.value }), notes }) : marks;
 }
 
-/** The reader has corrected the clocks of an irregular log, so a run could not be compared with them. */
+/**
+ * Why the execution cannot become a diagram, or undefined. An irregular log is rejected because the log parser has
+ * corrected its clocks, so a run could not be checked against them.
+ */
 function obstacleIn(execution: ImportedExecution): string | undefined {
   const { length, line, cause, sends, missingCounts, repeatedCounts, firstCompleted, undetermined } = execution;
   const processes = placesOf(execution).length;
@@ -66,7 +72,7 @@ function obstacleIn(execution: ImportedExecution): string | undefined {
   return relay === undefined ? undefined : strings.receivesAndSends(relay);
 }
 
-/** Compares each stamp of the run with its event's clock, and gives the marks for the words of the receipts. */
+/** Checks each timestamp of the run against the logged clock, and returns marks that label the receive events. */
 function receiptLabels(run: Simulation, events: readonly LoggedEvent[]): Result<readonly Mark[], string> {
   const stamps = [...run.trace.steps('stamp')];
   const marks: Mark[] = [];
@@ -85,7 +91,7 @@ function longestLabel({ cause }: LoggedEvent): number {
   return cause < 0 ? MAX_WORDS_LENGTH : MAX_MARK_LENGTHS.label;
 }
 
-/** What the sheet lacks comes first. */
+/** The sheet's notes. They begin with what the sheet omits from the log. */
 function notesOn({ unread, eventless }: ImportedLog, execution: ImportedExecution, events: readonly LoggedEvent[]) {
   const left = [unread, eventless].flatMap((lines) => (lines?.count ? lines : []));
   const count = left.reduce((sum, lines) => sum + lines.count, 0);

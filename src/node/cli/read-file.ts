@@ -30,7 +30,7 @@ export function readFile(path: string, maxBytes: number): Promise<Result<string,
   });
 }
 
-/** The same for a file that may be a picture with its run. A picture has a limit of its own. */
+/** Like `readFile`, but also accepts a picture with an embedded run. Pictures have their own size limit. */
 export function readScenarioFile(path: string, maxBytes: number): Promise<Result<ScenarioFile, string>> {
   return named(path, async () => {
     const bytes = await readBytes(path, Math.max(maxBytes, MAX_PICTURE_BYTES) + 1);
@@ -47,7 +47,7 @@ export async function readResults(path: string, maxBytes: number): Promise<Resul
   return text.ok ? ok(text.value.split(/\n(?=\{)/).flatMap((part) => part.trim() || [])) : text;
 }
 
-/** The first `count` bytes of a file that was read before, or will be read afterwards. */
+/** The first `count` bytes of a file, as text. It rejects files that cannot be read twice, such as named pipes. */
 export function readBeginning(path: string, count: number): Promise<Result<string, string>> {
   return named(path, async () => {
     // A named pipe cannot be read a second time.
@@ -56,11 +56,11 @@ export function readBeginning(path: string, count: number): Promise<Result<strin
   });
 }
 
-/** What a file is that was read before, or will be read afterwards. */
+/** Detects the kind of a file. It rejects files that cannot be read twice, such as named pipes. */
 export function recognize(path: string): Promise<Result<RecognizedFile, string>> {
   return named(path, async () => {
     if (path !== STDIN && !statSync(path).isFile()) return fail('is not a regular file');
-    // Only the first read of standard input gets anything, so it takes all that a later one may need.
+    // Standard input can be read only once, so buffer as much as any later read may need.
     if (path === STDIN) await readBytes(path, MAX_PLAIN_LOG_BYTES + 1);
     return recognizeFile(path, (count) => readBytes(path, count));
   });
@@ -99,7 +99,7 @@ function tooLarge(maxBytes: number): Result<never, string> {
   return fail(`is larger than ${maxBytes < MIB ? `${maxBytes / KIB} KiB` : `${maxBytes / MIB} MiB`}`);
 }
 
-/** Puts the file's name before a failure. */
+/** Prefixes the error message of a failure with the file's name. */
 async function named<Value>(path: string, read: () => Promise<Result<Value, string>>): Promise<Result<Value, string>> {
   try {
     const result = await read();

@@ -59,7 +59,9 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
 
 type TellMoment = (moment: Moment) => { readonly number: string; readonly below: readonly string[] };
 
-/** A row has the number of the moment at its time. Its later moments, such as a request's steps, stand inside it. */
+/**
+ * A row gets the number of the moment at its time. Its later moments, such as a request's steps, are indented below it.
+ */
 function rowLines(run: Simulation, row: ShownRow, tell: TellMoment): readonly string[] {
   const { at, text, isOwnText, fate, note = '', times, steps } = row;
   const own = row.moments.find((moment) => moment.at === at);

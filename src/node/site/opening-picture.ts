@@ -25,17 +25,25 @@ import type { PicturedRun } from './site-page.ts';
 export const SCREENS = ['wide', 'large', 'narrow'] as const;
 type Screen = (typeof SCREENS)[number];
 
-/** The player's room in those windows for the picture and what `takenHeight` counts, px. */
+/**
+ * For each window size: the player's area for the picture plus the text that `takenHeight` counts, and the height of
+ * the sentence, px.
+ */
 const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
   wide: { width: 1014, height: 546, sentence: 79 },
   large: { width: 1480, height: 858, sentence: 105 },
   narrow: { width: 390, height: 493, sentence: 112 },
 };
-/** What a lesson takes from the picture: with a sentence, without one, and on a phone, where it has none but its text. */
+/**
+ * The height that a lesson takes from the picture, px: with a sentence, without one, and on a phone, which shows only
+ * the lesson's text.
+ */
 const LESSON = { sentence: 114, views: 82, phoneText: 70 };
-/** On a phone, the front page's picture is this much lower than a run's, because the heading stands above it, px. */
+/** The height of the front page's heading on a phone, px. The picture is shorter by this much. */
 const PHONE_HEADING = 100;
-/** The flaws' text: the room beside it, and its heights. */
+/**
+ * The layout of the text that lists the flaws: the width used beside it, its line height and its minimum height, px.
+ */
 const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };
 
 export interface OpeningPicture extends Drawing {
@@ -52,7 +60,10 @@ export function openingPicture(run: PicturedRun, screen: Screen): OpeningPicture
   return { ...picture, width, height: Math.max(picture.height, height) };
 }
 
-/** undefined: the lab has no room for one. A lesson's is empty, because it could answer the lesson's question. */
+/**
+ * The opening sentence, or undefined if the page reserves no space for one. In a lesson it is empty, because it could
+ * give away the answer.
+ */
 export function openingSentence(run: PicturedRun): string | undefined {
   const { simulation, at, lesson } = run;
   if (lesson !== undefined) return opensWithSentence(lesson) ? '' : undefined;
@@ -67,12 +78,12 @@ export function openingSentence(run: PicturedRun): string | undefined {
   return parts.map(({ text }) => text).join('');
 }
 
-/** The rules that the run changes or leaves out, unless they could answer a question. */
+/** The rules that the run changes or leaves out. Empty if the lesson opens with a question, which they could answer. */
 export function flawsOf(run: PicturedRun): ReturnType<typeof groupedDepartures> {
   return isAsked(run) ? [] : groupedDepartures(run.simulation);
 }
 
-/** By the sentence and the flaws. */
+/** The height taken by the sentence and the list of flaws. */
 function takenHeight(run: PicturedRun, screen: Screen): number {
   return textHeight(run, screen) + flawsHeight(run, ROOM[screen].width);
 }
@@ -90,7 +101,9 @@ function flawsHeight(run: PicturedRun, width: number): number {
   return FLAWS.margin + Math.max(FLAWS.least, Math.min(lines, FLAWS.mostLines) * FLAWS.line);
 }
 
-/** The first step has none if it asks a question, shows a part of the scene, or plays up to the next question. */
+/**
+ * The first step has no sentence if it asks a question, shows only part of the scene, or plays up to the next question.
+ */
 function opensWithSentence(lesson: Lesson): boolean {
   const { show, until = startOf(lesson, 0) } = lesson.steps[0]?.look ?? {};
   return show === undefined && (firstQuestionAt(lesson) ?? Infinity) > until;

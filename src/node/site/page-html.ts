@@ -1,4 +1,4 @@
-/** Makes a static page of the lab's built `index.html`. */
+/** Builds a static page from the lab's built `index.html`. */
 import { lightcone, titleOf } from '#strings/shell.ts';
 import { pathOfRoute } from '../../core/scenario/link/page-path.ts';
 import { type Html, html } from './html.ts';
@@ -8,16 +8,16 @@ import type { SitePage } from './site-page.ts';
 interface Site {
   /** The built `index.html`. */
   readonly template: string;
-  /** The site's address, ending in a slash. Without it, a page names neither its own address nor a preview. */
+  /** The site's URL, ending in a slash. Without it, pages have no canonical URL and no preview image. */
   readonly base?: string | undefined;
 }
 
-/** `public/before-paint.js` hides the English page from readers of these. */
+/** The translated languages. For their readers, `public/before-paint.js` hides the static English page. */
 const LANGUAGES = Object.keys(import.meta.glob('../../strings/*/shell.json')).map((file) => file.split('/').at(-2));
 
 const FIRST_SCREEN = { start: '<!--first-screen-->', end: '<!--/first-screen-->' };
 
-/** The lab's `index.html` with the front page's first screen, which is painted before the scripts have come. */
+/** Adds the front page's first screen to `index.html`, so that it is painted before the scripts have loaded. */
 export function withFirstScreen(index: string, front: SitePage): string {
   return index
     .replace('<html', html`<html data-languages="${LANGUAGES.join(' ')}"`.markup)
@@ -36,7 +36,7 @@ export function pageHtml(page: SitePage, { template, base }: Site): string {
     [/<meta name="description"[^>]*>/, tagsOf(page, base)],
     [/<title>.*?<\/title>/, html`<title>${isFront ? lightcone : titleOf(fullTitle(page))}</title>`],
     [/<noscript>.*?<\/noscript>/s, html``],
-    // The lab's own front page looks nothing like the list of topics.
+    // The front page's static body, a list of topics, looks nothing like the real one, so show it only without scripts.
     [/<body>/, isFront ? html`<body><noscript>${body}</noscript>` : html`<body>${body}`],
   ];
   const frame = isFront
@@ -48,7 +48,7 @@ export function pageHtml(page: SitePage, { template, base }: Site): string {
   );
 }
 
-/** Many protocols have a run called "The leader crashes". */
+/** Adds the parent's title, because many protocols have runs with the same title, such as "The leader crashes". */
 function fullTitle({ kind, title, parent }: SitePage): string {
   return parent === undefined || kind === 'failure' || title.includes(parent.title)
     ? title

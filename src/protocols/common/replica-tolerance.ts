@@ -7,13 +7,13 @@ import { type Replication, survivors, wipeHarm } from './replication.ts';
 interface CatchingUp {
   readonly survivorsAgree: (world: World) => boolean;
   readonly replicationOf: (run: RunSoFar) => Replication;
-  /** Whether the run's rules give the same result in any order. Without it, they always do. */
+  /** Whether the run's merge rules give the same result in any order. If omitted, they always do. */
   readonly mergesSafely?: (world: World) => boolean;
-  /** The timer that starts an exchange, and why it may fire early. */
+  /** The timer that starts an exchange, and the sentence on why firing it early is harmless. */
   readonly timer: { readonly name: string; readonly why: string };
-  /** By the type of a message between replicas: why it may be late or repeated. */
+  /** For each type of message between replicas, the sentence on why a delay or duplicate is harmless. */
   readonly anyOrder: Readonly<Record<string, string>>;
-  /** Why such a message may be lost. */
+  /** The sentence on why losing such a message is harmless. */
   readonly afterLoss: string;
   readonly afterWipe: (process: ProcessId) => Words;
 }
@@ -44,7 +44,7 @@ export function replicaReasons(replicas: CatchingUp): NonNullable<Tolerance['rea
   ]);
 }
 
-/** The disk held something, and nothing is lost with it. */
+/** Whether the wiped disk held data, and no data was lost for good. */
 function isRefilled({ process, at, world }: Incident, replication: Replication): boolean {
   const { updates, arrivals } = replication;
   const hadData = [...updates, ...arrivals].some((one) => one.process === process && one.at < at);

@@ -1,6 +1,6 @@
 /**
- * Processes that do local steps and send each other messages, each event counted by a logical clock of their own:
- * what Lamport's clock and vector clocks have in common. A protocol adds the clock's rules, its claims and its words.
+ * The code shared by Lamport clocks and vector clocks: processes that take local steps and send messages, and count
+ * each event with a logical clock. A protocol adds the clock's rules, its claims and its texts.
  */
 
 import * as strings from '#strings/common-logical-clocks.ts';
@@ -51,12 +51,12 @@ export interface ClockRules<Value extends ClockValue> {
   readonly zero: (processes: readonly ProcessId[]) => Value;
   readonly onLocal: (state: Talker<Value>) => Value;
   readonly onSend: (state: Talker<Value>) => Value;
-  /** The timestamp in the message. `state` has counted the send event. */
+  /** The timestamp to put in the message. `state` already includes the send event. */
   readonly sentStamp: (state: Talker<Value>, facts: { readonly before: Value }) => Value;
   readonly onReceive: (state: Talker<Value>, facts: { readonly received: Value }) => Value;
-  /** What a crash leaves of the clock. */
+  /** The clock value that survives a crash. */
   readonly storedClock: (state: Talker<Value>) => Value;
-  /** What `initial` may say of a process. */
+  /** How a scenario's `initial` line sets a process's first clock value. */
   readonly firstValue: Pick<Kind, 'initial' | 'initialHelp' | 'initialOf'>;
 }
 
@@ -64,9 +64,9 @@ export interface Talker<Value extends ClockValue>
   extends Pick<TalkerInput, 'id' | 'processes' | 'seed' | 'incarnation' | 'rules'> {
   /** Local µs from one random event to the next. */
   readonly interval: Range;
-  /** What it has counted to: the stamp of its last event. */
+  /** The current clock value: the timestamp of the last event. */
   readonly counter: Value;
-  /** Random events since the last start: part of addresses of chance. */
+  /** The number of random events since the last start. It is part of the address of each random draw. */
   readonly drawn: number;
 }
 
@@ -90,7 +90,7 @@ const options = defineOptions({
 /** A local step, and a message to each other process. */
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
   const peers = processes.filter((to) => to !== process);
-  // The network has no usual delay from a process to itself.
+  // The network defines no delay from a process to itself, so use 0.
   const toItself = { ...castPrompt(process), delay: 0, event: { type: 'tell', to: process, delay: 0 } };
   return [
     { name: 'local', title: strings.localStep, event: { type: 'local' }, unlisted: toItself },
@@ -118,7 +118,7 @@ function sendPrompt(to: ProcessId): Prompt {
   return { name: `to${to}`, title: strings.sendTo(to), to, event, takes: { example: '250ms', parse } };
 }
 
-/** Letters, so that they are not taken for counts. */
+/** Processes are named by letters, so that names are not confused with counter values. */
 const NAMES = {
   S: 'Process',
   ...Object.fromEntries([...'ABCDEFGHI'].map((letter, index) => [`S${index + 1}`, `Process ${letter}`])),
@@ -139,11 +139,11 @@ type Words = Pick<
   | 'tell'
   | 'outcome'
 >;
-type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds' | 'tolerance'>;
+type ClaimsAndChecks = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds' | 'tolerance'>;
 
 export function talkingProtocol<Value extends ClockValue>(
   clock: ClockRules<Value>,
-  spec: Words & Promises,
+  spec: Words & ClaimsAndChecks,
 ): ProtocolDefinition {
   const messages = {
     Message: message<{ readonly stamp: Value }>({ tone: 'following', caption: ({ stamp }) => clockText(stamp) }),
@@ -227,7 +227,7 @@ function talker<Value extends ClockValue>(clock: ClockRules<Value>, send: SendEf
     const sent = delay === undefined ? send(to, 'Message', payload) : sendWithDelay(to, 'Message', payload, delay);
     return [next, [...effects, sent]];
   };
-  /** Two times out of three it sends, to any of the others. */
+  /** Sends to a random other process with probability 2/3. Otherwise takes a local step. */
   const atRandom = (state: State): Next => {
     const { seed, id, incarnation, drawn, processes } = state;
     const address = `${id}/${incarnation}/talk/${drawn}`;

@@ -1,4 +1,4 @@
-/** Why faults leave the timestamps of a logical clock right, and when a lost disk may not. */
+/** Explains why faults leave a logical clock's timestamps correct, and when a lost disk may not. */
 import type { Words } from '#say';
 import type { EventId, ProcessId, Risk, RunSoFar, Tolerance } from '../toolkit.ts';
 import { eventsOfKind, reasonTable } from '../toolkit.ts';
@@ -8,9 +8,9 @@ interface StampReasons {
   readonly lost: string;
   readonly late: string;
   readonly copied: string;
-  /** The flaw by which a restart resets the clock. */
+  /** The id of the flaw that makes a restart reset the clock. */
   readonly forgets: string;
-  /** The flaws under which these two are false. */
+  /** The flaws under which the `late` and `copied` sentences are false. */
   readonly lateUnless: readonly string[];
   readonly copiedUnless: readonly string[];
 }
@@ -32,7 +32,7 @@ export function stampReasons(reasons: StampReasons): NonNullable<Tolerance['reas
   ]);
 }
 
-/** A process has lost its disk after its first event, and has run again. */
+/** Reports a risk if a process lost its disk after its first event and then restarted. */
 export function forgottenClock({ scenario, trace }: RunSoFar, tell: (process: ProcessId) => Words): Risk | undefined {
   const wiped = scenario.faults
     .filter((fault) => fault.kind === 'wipe')

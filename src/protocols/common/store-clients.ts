@@ -1,4 +1,4 @@
-/** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
+/** Sentences about a data store's `retryingClient`: what it waits for, when it retries, and when it gives up. */
 
 import { areSameWords, say, type Words } from '#say';
 import type { Occasion, OperationInput, ProcessId, Telling, Trace, Wait, World } from '../toolkit.ts';
@@ -14,13 +14,16 @@ export interface Call {
 }
 
 interface ClientWords {
-  /** Tells the servers from other processes that a client sends to. */
+  /** Distinguishes the servers from other processes that a client sends to. */
   readonly isServer?: (process: ProcessId) => boolean;
-  /** The object of "retries". */
+  /** Names the operation in sentences such as "C1 retries …". */
   readonly name?: (operation: OperationInput) => Words;
-  /** What keeps the call from an answer now. By default, that its server is down or out of reach. */
+  /** Why the call cannot be answered now. The default reports that its server is down or unreachable. */
   readonly hindrance?: (call: Call, world: World) => Words;
-  /** Why no server can take the operation. It says more than the state of the one that a client happens to try. */
+  /**
+   * Why no server can handle the operation. It takes priority over `hindrance`, which covers only the server being
+   * tried.
+   */
   readonly outage?: (world: World, isRead: boolean) => Words | undefined;
 }
 
@@ -60,7 +63,7 @@ export function storeClients({
         ...reason,
         text: joined([say`${client} <fault>times out</fault> and retries ${name(operation)}.`, why]),
         title: `${client} retries`,
-        // The fault's own sentence has said that a server is out of reach.
+        // The fault's own sentence has already said that the server is unreachable, so this retry is only a detail.
         weight: isAway && reason ? 'detail' : 'turn',
         focus: { chain: 0 },
       };
@@ -70,7 +73,7 @@ export function storeClients({
       if (call === undefined) return undefined;
       const why = outage?.(world, call.operation.op === 'read') || hindrance(call, world);
       const what = say`${call.server === undefined ? 'an answer to' : say`${call.server} to answer`} ${name(call.operation)}`;
-      // A reason of the protocol's own leaves no room for the request in an outcome.
+      // A protocol-specific reason is used alone, because the outcome has no space for the request as well.
       return {
         text: areSameWords(why, tellUnreachable(call, world)) ? joined([say`${process} waits for ${what}.`, why]) : why,
       };
@@ -78,7 +81,7 @@ export function storeClients({
   };
 }
 
-/** Empty if the call's server is up and in reach. */
+/** Why the client cannot reach the call's server. Empty if the server is up and reachable. */
 export function tellUnreachable({ client, server }: Call, world: World): Words {
   return tellObstacles(world, client, server === undefined ? [] : [server]);
 }

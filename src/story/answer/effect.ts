@@ -27,21 +27,21 @@ import { type Verdict, verdictOf, wasLucky } from './verdict.ts';
 
 /** Its texts name processes by id. */
 export interface Effect extends Verdict, Blame {
-  /** The faults that the other run lacks. Empty if the runs differ in more than that. */
+  /** The indices of the faults that the other run does not have. Empty if the runs also differ in other ways. */
   readonly faults: readonly number[];
   /** The scenario of the other run. */
   readonly before: Scenario;
-  /** The reason for the verdict, and what keeps it from misleading. */
+  /** The reason for the verdict, with any caveats. */
   readonly text: string;
   readonly rows: readonly Row[];
-  /** The run needed the same luck before the edit. */
+  /** The run already depended on the same luck before the edit. */
   readonly wasLucky?: boolean;
-  /** One difference leads from the other run to the result. `withPath` finds that path. */
+  /** A single difference between the runs leads to the result. `withPath` finds the path from one to the other. */
   readonly hasPath?: boolean;
 }
 
-/** For the other run. */
-const MOST_WORK = 4 * RUN_WORK;
+/** The work limit for computing the other run. */
+const MAX_OTHER_RUN_WORK = 4 * RUN_WORK;
 
 export function effectOfFaults(run: Simulation, faults: readonly number[]): Pieces<Effect> {
   return effectBeside(run, withoutFaults(run.scenario, faults), faults);
@@ -64,12 +64,12 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   }
   const isWipe = faults.some((index) => run.scenario.faults[index]?.kind === 'wipe');
   const isBlameless = blame.cause !== '' && faults.length > 0 && !isWipe && !bringsRisk(comparison);
-  // One run can speak against a changed rule, but not for it.
+  // A single run can show that a changed rule is wrong, but not that it is correct.
   const isUnproven = !isWorse(difference) && hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules);
   const outcome = yield* findOutcome(run);
   const rows = rowsOf(comparison, faults, outcome?.brief ?? '');
   const isSetup = changesSetup(run, scenario);
-  // A request is no experiment, so its verdict is what became of it.
+  // If the edit only adds requests, the verdict says whether they were answered.
   if (!isSetup && !isWorse(difference)) {
     const shown = difference === 'fine' && outcome?.result !== 'fine' ? 'undecided' : difference;
     return { ...plain(shown, caveatOfOrders(comparison)), verdict: fateOf(run, scenario) };
@@ -92,7 +92,9 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   };
 }
 
-/** Empty unless the edit adds a single request. */
+/**
+ * Whether the requests that the edit added were answered, as a verdict. Empty unless it adds a non-recurring request.
+ */
 function fateOf(run: Simulation, before: Scenario): string {
   const { requests } = addedOrders(run, before);
   const jobs = operationJobs(run).filter(({ process, from }) =>
@@ -102,12 +104,12 @@ function fateOf(run: Simulation, before: Scenario): string {
   return jobs.every(({ status }) => status === 'done' || status === 'refused') ? labels.answered : labels.notAnswered;
 }
 
-/** Whether the edit itself gives up a promise, as a clock's jump can. */
+/** Whether the edit itself puts a guarantee at risk, as a clock jump can. */
 function bringsRisk({ now, other }: Comparison): boolean {
   return now.told?.risk !== undefined && other.told?.risk === undefined;
 }
 
-/** undefined: it costs too much, or the run has met a limit. */
+/** The run to compare with. Undefined if it costs too much to compute, or if `run` is unfinished or has hit a limit. */
 export function* otherRun(run: Simulation, scenario: Scenario): Pieces<Simulation | undefined> {
-  return run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MOST_WORK }) : undefined;
+  return run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MAX_OTHER_RUN_WORK }) : undefined;
 }

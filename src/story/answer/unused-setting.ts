@@ -1,4 +1,4 @@
-/** Why a setting or a rule leaves a run exactly as it was. */
+/** Explains why changing a setting or a rule had no effect on a run. */
 
 import * as strings from '#strings/effects.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
@@ -20,9 +20,9 @@ import { originOf } from '../origin.ts';
 import { harmfulFlaws } from '../outcome/doubt.ts';
 import { timerWords } from '../path/message-words.ts';
 
-/** A longer run is not replayed for this. */
+/** Runs with more events than this are not replayed for an explanation. */
 const MAX_EVENTS = 10_000;
-/** The timers are compared at so many instants. */
+/** The number of instants at which the timers of the two runs are compared. */
 const SAMPLES = 40;
 
 function changedSetting(
@@ -59,10 +59,10 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   const { flaw, option } = changedSetting(run, before);
   const title = /^title "(.*)"/m.exec(protocol.gallery.find(({ path }) => path === flaw?.exposedBy)?.text ?? '')?.[1];
   const elsewhere = title !== undefined && originOf(run).gallery?.path !== flaw?.exposedBy && strings.mattersIn(title);
-  // The outcome quotes the rule that an added flaw leaves out.
+  // The outcome already quotes the rule that an added flaw leaves out, so do not quote it again.
   if (flaw && scenario.flaws.includes(flaw.id) && isSame(harmfulFlaws(run, undefined), [flaw]))
     return joined([strings.ruleIsNotNeeded, elsewhere]);
-  if (change !== undefined) return joined([yield* ofRule(run, change), elsewhere]);
+  if (change !== undefined) return joined([yield* whyRuleUnused(run, change), elsewhere]);
   if (flaw !== undefined) return joined([strings.ruleNotNeeded(asSentence(flaw.rule)), elsewhere]);
 
   if (option?.id === 'maxTries' && trace.calls().length > 0 && trace.operations.every(({ status }) => status === 'ok'))
@@ -75,11 +75,11 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
     option &&
     (need
       ? strings.optionNeeds(need)
-      : ((yield* ofTimers(run, before)) ?? strings.optionNotNeeded(firstSentences(option.hint, 1))))
+      : ((yield* whyTimerUnused(run, before)) ?? strings.optionNotNeeded(firstSentences(option.hint, 1))))
   );
 }
 
-function* ofRule({ scenario, protocol }: Simulation, { rule, process, oldText }: RuleEdit): Pieces<string> {
+function* whyRuleUnused({ scenario, protocol }: Simulation, { rule, process, oldText }: RuleEdit): Pieces<string> {
   const need = ruleLacks(rule, scenario, protocol);
   if (need !== undefined) return strings.ruleNeeds(need);
   const text = changesIn(scenario, protocol, process)[rule.id];
@@ -94,7 +94,7 @@ function* ofRule({ scenario, protocol }: Simulation, { rule, process, oldText }:
   }
   const section = protocol.listing?.find(({ lines }) => lines.includes(rule));
   if (allUses.length === 0) return strings.ruleNotAsked(rule.says, section?.heading ?? '');
-  // Other processes may have another text.
+  // Keep only the uses of this version of the rule, since other processes may have a different one.
   const uses = allUses.filter(({ change }) => change === text);
   const last = uses.at(-1);
   if (last === undefined) return strings.ruleOnlyOfOthers;
@@ -111,7 +111,7 @@ function* ofRule({ scenario, protocol }: Simulation, { rule, process, oldText }:
     : strings.ruleAgrees(old, printValue(last.result, rule.gives));
 }
 
-function* ofTimers(run: Simulation, before: Simulation): Pieces<string | undefined> {
+function* whyTimerUnused(run: Simulation, before: Simulation): Pieces<string | undefined> {
   const { trace } = run;
   const timersAt = (one: Simulation, event: EventId) =>
     passingWorld(one, trace.at(event)).processes.flatMap(({ id, timers }) => timers.map((timer) => ({ ...timer, id })));

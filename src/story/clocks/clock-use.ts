@@ -9,12 +9,15 @@ import { ACTS_AND_INPUTS, haveSame } from '../effects/reach-of-change.ts';
 import { type Allowance, extraRun, RUN_WORK } from '../extra-run.ts';
 import { contentOf } from '../path/alignment.ts';
 
-/** `stamps`: the time of day only ends up in messages. `timers` includes other durations on the monotonic clock. */
+/**
+ * `wall`: the time of day affects behaviour. `stamps`: it only appears in messages. `timers`: the process uses only
+ * timers or other durations on the monotonic clock.
+ */
 export type ClockUse = 'wall' | 'stamps' | 'timers' | 'none';
 
-/** A constant offset cancels out of a duration, so the clock jumps this many times during a run. */
+/** The number of clock jumps to inject. One would not do, because a constant offset cancels out of a duration. */
 const JUMPS = 16;
-/** About an hour, µs. It is not round, so that it shows in any remainder too. */
+/** About an hour, µs. It is not a round number, so that it also changes the clock's value modulo any usual period. */
 const JUMP = 3_601_234_567;
 
 /** The run must be finished. undefined: finding out costs too much. */
@@ -27,7 +30,7 @@ export function* clockUse(run: Simulation, process: ProcessId, allowance: Allowa
   return change && (change === 'none' ? 'none' : 'timers');
 }
 
-/** Whether a jump of anyone's clock changes the run. undefined: that is not known. */
+/** Whether a jump of any process's clock changes the run. Undefined if that is not known. */
 export function* readsTimeOfDay(run: Simulation): Pieces<boolean | undefined> {
   if (run.status !== 'finished') return run.protocol.readsClock ? undefined : false;
   const allowance = { left: 4 * RUN_WORK };
@@ -75,7 +78,7 @@ function withoutPayload(trace: Trace, id: EventId): string {
     : contentOf(trace, id);
 }
 
-/** A stored timestamp may show in no event, but in a process's state or in a verdict. */
+/** The final states and verdicts. A stored timestamp may affect these without appearing in any event. */
 function endOf(run: Simulation): readonly unknown[] {
   const states = passingWorld(run, run.reached).processes.map(({ snapshot }) => run.protocol.describe(snapshot));
   return [states, run.verdicts.map(({ holds }) => holds)];

@@ -28,7 +28,7 @@ export function faultLabels(
   describe: FaultLabel = (fault) => describeFault(fault, protocol),
 ): FaultLabel {
   const promptTitle = promptTitles(protocol, scenario);
-  // The delay of a message with its author's words only places its arrow.
+  // If the author labelled a message, its delay only positions the arrow, so leave the delay out.
   const timerOf = ({ timer, label }: Extract<Fault, { kind: 'trigger' }>) =>
     label === undefined ? timer : timer.replace(/^(to\w+):.*/, '$1');
   return (fault) =>
@@ -103,7 +103,7 @@ function spanText(fault: Fault): string {
 
 function linkOfMessage(address: string): string {
   const [from = '', to = '', ...rest] = address.split(/[-.]/);
-  // The name of a service has a hyphen of its own.
+  // A service's name may itself contain a hyphen. Such an address cannot be split, so show it whole.
   return rest.length > 1 ? address : link(from, to, false);
 }
 

@@ -1,4 +1,4 @@
-/** The short names by which an answer calls faults. A fault's clip has the rest, such as its condition. */
+/** Short names for faults, used in answers. Details such as a fault's condition are shown on its clip instead. */
 
 import * as strings from '#strings/answer.ts';
 import * as titles from '#strings/moments.ts';
@@ -15,7 +15,7 @@ import { isAction } from '../origin.ts';
 import { labelOfMessage, timerWords } from '../path/message-words.ts';
 import { faultLabels } from './fault-label.ts';
 
-/** More faults or processes are not listed. */
+/** The maximum number of faults or processes that are listed by name. */
 const MAX_NAMED = 3;
 
 /** What was compared: `S3 crashes`, or `5 faults together`. */
@@ -46,7 +46,7 @@ export function nameOfRequest(request: Request): string {
   return via === undefined ? words : strings.throughServer(words, via);
 }
 
-/** undefined: the words on the fault's clip will do. */
+/** A special short name for the fault, or undefined if the label on its clip is good enough. */
 function ownName(run: Simulation, fault: Fault): string | undefined {
   if (fault.kind === 'partition') {
     const [smaller = [], , third] = fault.groups.toSorted((a, b) => a.length - b.length);

@@ -1,4 +1,4 @@
-/** The rows of the history that come from the trace alone. No choice of the narrator can hide one. */
+/** The history rows that are derived from the trace alone. They are shown whichever moments the narrator chooses. */
 
 import * as strings from '#strings/run-history.ts';
 import { memoize } from '../../core/base/memoize.ts';
@@ -36,7 +36,7 @@ export function inOrder(a: Pick<Fact, 'at' | 'event'>, b: Pick<Fact, 'at' | 'eve
 
 const factEvents = memoize((run: Simulation) => new Set(factsOf(run).map(({ event }) => event)));
 
-/** Such an event needs a sentence, because Next stops there. */
+/** Whether a history row starts at this event. The event then needs a sentence, because the Next button stops there. */
 export function beginsFact(run: Simulation, event: EventId): boolean {
   return factEvents(run).has(event);
 }

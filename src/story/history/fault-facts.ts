@@ -1,4 +1,4 @@
-/** A row for each beginning and end of a fault, with the messages that it has cost. */
+/** A history row for each start and end of a fault, with the number of messages lost to it. */
 
 import { asSaid } from '#say';
 import * as strings from '#strings/run-history.ts';
@@ -18,7 +18,7 @@ import { type FaultWords, tellFault } from '../moments/tell-fault.ts';
 import { isAction } from '../origin.ts';
 import { type Fact, firstLine, otherLines } from './row.ts';
 
-/** The words for an end may need a replay, and stay the same while the run grows. */
+/** Cached by scenario, because the text for a fault's end may need a replay, and does not change as the run grows. */
 const knownWords = memoize((_: Scenario) => new Map<EventId, FaultWords>());
 
 export function faultFacts(run: Simulation): readonly Fact[] {
@@ -29,11 +29,11 @@ export function faultFacts(run: Simulation): readonly Fact[] {
   const uncounted = new Set(occurrences.length === 0 ? [] : eventsOfKind(trace, 'lost'));
   return occurrences.map((occurrence): Fact => {
     const { fault, phase, start, event, events } = occurrence;
-    // A dropped message is told as it was when the fault hit it.
+    // Describe a dropped message as of the time the fault hit it, not the time of its loss.
     const tell = () => tellFault(run, trace.kind(event) === 'lost' ? { ...occurrence, event: start } : occurrence);
     const words = reached < 0 ? tell() : keptIn(knownWords(scenario), start, tell);
     const said = words.row ?? words.text;
-    const { costs = [], firstLeftOut = Infinity } = phase === 'begin' ? costsOf(run, occurrence, uncounted) : {};
+    const { costs = [], firstLeftOut = Infinity } = phase === 'begin' ? lossTimesOf(run, occurrence, uncounted) : {};
     const isEnd = phase === 'end' || (phase === 'begin' && fault.kind === 'restart');
     return {
       at: trace.at(start),
@@ -59,8 +59,11 @@ export function faultFacts(run: Simulation): readonly Fact[] {
   });
 }
 
-/** The times of the messages that it loses. Each is counted for the first fault that does, and taken from `uncounted`. */
-function costsOf(
+/**
+ * The times of the messages that a fault loses. Each loss counts only for the first matching fault, and is removed from
+ * `uncounted`. Losses on a cut link to a crashed process are left out; `firstLeftOut` is the first.
+ */
+function lossTimesOf(
   { trace }: Simulation,
   { fault, index }: FaultOccurrence,
   uncounted: Set<EventId>,

@@ -1,4 +1,7 @@
-/** What has happened up to the playhead: the facts of the run, and the narrator's news (docs/dev/history.md). */
+/**
+ * What has happened up to the playhead: the facts from the trace, and the narrator's other moments, called "news"
+ * (docs/dev/history.md).
+ */
 
 import { asSentence, joined, splitSentences, withoutStop } from '../../core/base/words.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
@@ -12,15 +15,15 @@ import { type Moment, momentOfEvent } from '../moments/moment.ts';
 import { factsOf, inOrder } from './facts.ts';
 import type { Fact, Growth, RowKind } from './row.ts';
 
-/** A row for the whole run. */
+/** A history row, independent of the playhead. */
 export interface Row extends Omit<Fact, 'tells' | 'stop'> {
-  /** The moments whose sentence is about it. */
+  /** The moments whose sentence is about this row. */
   readonly moments: readonly Moment[];
   /** The routine steps of a request. */
   readonly steps: readonly Step[];
   /** The later times at which the same happens again. */
   readonly repeats: readonly TrueTime[];
-  /** The narrator has added it. */
+  /** The row comes from one of the narrator's moments, not from a fact. */
   readonly isNews?: true;
   /** The author has written `text`, so it has names and no ids. */
   readonly isOwnText?: boolean;
@@ -33,24 +36,24 @@ export interface Step {
 
 /** A row as it stands at the playhead. */
 export interface ShownRow extends Omit<Row, 'growth' | 'repeats'>, Growth {
-  /** How often it has happened at least. A repeat is missed if its instant has a more important event. */
+  /** A lower bound on how often this has happened. A repeat is missed if a more important event shares its instant. */
   readonly times: number;
-  /** The sentence above the picture is about it. */
+  /** The sentence above the picture is about this row. */
   readonly isCurrent: boolean;
 }
 
-/** All rows of the run. `moments` may be those of some chapters only. The outcome is no row. */
+/** All rows of the run. `moments` may cover only some chapters. The outcome does not get a row. */
 export function historyOf(run: Simulation, moments: readonly Moment[]): readonly Row[] {
   const facts = factsOf(run).filter(({ at }) => !isSkipped(run, at));
-  const homes = Map.groupBy(
+  const momentsByFact = Map.groupBy(
     moments.filter(({ event }) => event !== undefined),
-    (moment) => homeOf(run, moment, facts),
+    (moment) => factOfMoment(run, moment, facts),
   );
-  const news = (homes.get(undefined) ?? []).map((moment) => newsRow(run, moment));
-  return joinedRepeats([...facts.map((fact) => factRow(run, fact, homes.get(fact) ?? [])), ...news].sort(inOrder));
+  const news = (momentsByFact.get(undefined) ?? []).map((moment) => newsRow(run, moment));
+  return joinedRepeats([...facts.map((fact) => factRow(run, fact, momentsByFact.get(fact) ?? [])), ...news].sort(inOrder));
 }
 
-/** News that read the same share a row, unless a fault lies between them. */
+/** Merges news rows with the same text, unless a fault starts or ends between them. */
 function joinedRepeats(rows: readonly Row[]): readonly Row[] {
   let faults = 0;
   const groups = Map.groupBy(rows, (row) => {
@@ -67,7 +70,7 @@ function joinedRepeats(rows: readonly Row[]): readonly Row[] {
 /** The history as it is known at `at`. With `process`, only its own rows. */
 export function historyUpTo(rows: readonly Row[], at: TrueTime, process?: ProcessId): readonly ShownRow[] {
   const past = rows.filter((row) => row.at <= at);
-  // Among the rows of one instant, the one that has a sentence comes first.
+  // Among the rows of one instant, prefer the one that has a sentence.
   const rankOf = (row: Row) => Math.max(2 * row.at, 2 * (row.moments.findLast((one) => one.at <= at)?.at ?? -1) + 1);
   const current = past.reduce((best, row) => (best && rankOf(best) > rankOf(row) ? best : row), past[0]);
   return past
@@ -85,8 +88,11 @@ export function historyUpTo(rows: readonly Row[], at: TrueTime, process?: Proces
     });
 }
 
-/** The fact that a moment only repeats, or of which it is a routine step. undefined: it is news. */
-function homeOf(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
+/**
+ * The fact that a moment belongs to, because it repeats the fact or is a routine step of it. Undefined if the moment
+ * needs its own row.
+ */
+function factOfMoment(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
   const { at, event = 0, weight, result, why } = moment;
   const find = (...kinds: readonly RowKind[]) =>
     facts.find((fact) => fact.at <= at && kinds.includes(fact.kind) && fact.tells(event));
@@ -114,7 +120,7 @@ function factRow(run: Simulation, { tells, stop: _, ...fact }: Fact, moments: re
     ? moments.filter(isStep).map((one) => ({ at: one.at, text: one.ownText ?? lineOf(run, one) }))
     : [];
   const [own] = isRequest ? [] : moments;
-  // What a process does when its timer is made to fire is no news of its own.
+  // A process's reaction to a triggered timer goes in the trigger's row, not in a row of its own.
   const deed = own && !tells(own.event ?? 0) && fact.about === 'trigger' && asSentence(lineOf(run, own));
   const remark = own?.ownText ?? joined([deed, own?.why && asSentence(own.why)]).toString();
   return {
@@ -133,8 +139,8 @@ function factRow(run: Simulation, { tells, stop: _, ...fact }: Fact, moments: re
 function newsRow(run: Simulation, moment: Moment): Row {
   const { at, event = 0, weight, ownText, repeats = [] } = moment;
   const text = ownText ?? (isGoal(run, at) ? moment.text : lineOf(run, moment));
-  // A harm is not told without its reason, and no news without its second point.
-  const isKept = (one: string) => !text.includes(withoutStop(one)) && (weight === 'harm' || hasPoint(run, moment, one));
+  // The note keeps all remaining sentences of a harm. For other news, it keeps those with a highlighted phrase.
+  const isKept = (one: string) => !text.includes(withoutStop(one)) && (weight === 'harm' || hasHighlight(run, moment, one));
   const rest = joined(sentencesOf(run, moment).filter(isKept));
   const note = ownText === undefined && (moment.why ? asSentence(moment.why) : rest);
   return {
@@ -152,17 +158,20 @@ function newsRow(run: Simulation, moment: Moment): Row {
   };
 }
 
-/** Longer words give way to a title that has a process as its subject. */
+/** A longer line is replaced by the moment's title, if that title has a process as its subject. */
 const LONGEST_LINE = 100;
 
-/** The sentence with a coloured phrase. Unless a process is its subject, it needs those before it. */
+/**
+ * A moment's text for the history: the sentence with a highlighted phrase. If that sentence does not start with a
+ * process, the sentences before it are included for context.
+ */
 function lineOf(run: Simulation, moment: Moment): string {
   if (moment.marks?.some(({ kind }) => kind === 'title')) return moment.title;
   const { title } = withoutFaults(run, moment);
   const hasSubject = (text: string) => processesIn(run, [text]).some((id) => text.startsWith(`${id} `));
   const sentences = sentencesOf(run, moment);
   const place = Math.max(
-    sentences.findIndex((one) => hasPoint(run, moment, one)),
+    sentences.findIndex((one) => hasHighlight(run, moment, one)),
     0,
   );
   const point = sentences[place] ?? title;
@@ -170,11 +179,11 @@ function lineOf(run: Simulation, moment: Moment): string {
   return line.length > LONGEST_LINE && hasSubject(title) ? title : line;
 }
 
-function hasPoint(run: Simulation, moment: Moment, sentence: string): boolean {
+function hasHighlight(run: Simulation, moment: Moment, sentence: string): boolean {
   return Object.values(withoutFaults(run, moment).said.phrases).some(({ text }) => sentence.includes(text));
 }
 
-/** The sentence of an instant tells its faults too, which have their own rows. */
+/** The moment without the text about faults at the same instant, because those have their own rows. */
 function withoutFaults(run: Simulation, moment: Moment): Moment {
   return (faultOccurrencesAt(run, moment.at).length > 0 && momentOfEvent(run, moment.event ?? 0)) || moment;
 }

@@ -1,4 +1,4 @@
-/** A row for each change of who leads, holds the lease or forms the chain. */
+/** A history row for each change of leader, lease holder or chain. */
 
 import { fromTrace } from '#say';
 import * as strings from '#strings/run-history.ts';
@@ -18,7 +18,7 @@ export function leadFacts(run: Simulation): readonly Fact[] {
   return band && 'step' in band ? announced(run, band) : role ? roleChanges(run, role) : [];
 }
 
-/** Several processes may announce one epoch, and a late one may announce an old epoch. */
+/** Skips duplicate and stale announcements: several processes may announce one epoch, and a slow one an old epoch. */
 function announced(run: Simulation, { step, read }: Exclude<EpochBand, { readonly role: string }>): readonly Fact[] {
   const told = new Set<string>();
   let latest = -1;
@@ -32,7 +32,7 @@ function announced(run: Simulation, { step, read }: Exclude<EpochBand, { readonl
   });
 }
 
-/** A crash ends a lead too, but has a row already. */
+/** A crash also ends a leadership, but gets no row here because the fault already has one. */
 function roleChanges(run: Simulation, role: Role): readonly Fact[] {
   const { trace, protocol } = run;
   const leads = new Map<number, unknown>();

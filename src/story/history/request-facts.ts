@@ -1,4 +1,4 @@
-/** A row for each single request with its fate, and one for the recurring requests between two faults. */
+/** A history row for each single request with its result, and one for all recurring requests between two faults. */
 
 import * as strings from '#strings/run-history.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
@@ -14,7 +14,7 @@ import { type Call, callBehind, callsOf } from '../moments/own-calls.ts';
 import { holdupOf } from '../why/holdup.ts';
 import type { Fact, Fate, Growth } from './row.ts';
 
-/** A value may be as long as its appends make it. */
+/** Values are shortened to this length, because appends can make them arbitrarily long. */
 const LONGEST_VALUE = 40;
 
 export function singleRequestFacts(run: Simulation): readonly Fact[] {
@@ -24,7 +24,7 @@ export function singleRequestFacts(run: Simulation): readonly Fact[] {
       const { process: client = '', from, input } = call.job;
       return {
         at: from,
-        // A request that waits for its client comes last in its instant.
+        // A request that is not invoked at once is sorted last within its instant.
         event: call.invoke !== undefined && run.trace.at(call.invoke) === from ? call.invoke : run.trace.countAt(from),
         kind: 'request',
         about: input.op === 'read' ? 'read' : 'write',
@@ -57,7 +57,7 @@ const retriesOf = memoize((call: Call, run: Simulation): readonly TrueTime[] => 
   const { invoke, job } = call;
   if (invoke === undefined) return [];
   const end = job.until === undefined ? trace.length : trace.countAt(job.until - 1);
-  // A message that only a timer ever sends, such as a heartbeat, is no retry.
+  // A message type that is only ever sent from a timer, such as a heartbeat, is not a retry.
   const types = new Set<string>();
   const times = new Set<TrueTime>();
   for (let id = trace.next('send', invoke, end); id < end; id = trace.next('send', id + 1, end)) {
@@ -81,7 +81,7 @@ const growthOf = memoize(
     const [first, last] = [retries[0], tone !== 'done' || retries.length > 0 ? at : undefined].map((time) =>
       time === undefined ? undefined : holdupOf(run, invoke, time),
     );
-    // Another fault may have cost the first try than the latest.
+    // The first attempt and the latest one may have failed because of different faults.
     const isOther = first && last && String(first.blames) !== String(last.blames);
     // The reason for a retry must not read as the reason for a refusal.
     const isOfRetry = last?.endsTry && job.status === 'refused' && at === job.until;
@@ -109,7 +109,7 @@ function fateAt({ trace }: Simulation, { job, invoke }: Call, at: TrueTime): Fat
   return { text: strings.gets(abridged(resultText(operation.result), LONGEST_VALUE), wait), tone: 'done' };
 }
 
-/** `faults`: the first event of each row of a fault, ascending. */
+/** `faults` has the first event of each fault row, in ascending order. */
 export function recurringRequestFacts(run: Simulation, faults: readonly EventId[]): readonly Fact[] {
   const { trace } = run;
   const stretchOf = (invoke: EventId) => partitionPoint(faults.length, (index) => (faults[index] ?? 0) < invoke);
@@ -147,13 +147,18 @@ export function recurringRequestFacts(run: Simulation, faults: readonly EventId[
   });
 }
 
-/** A count must not suggest that all were answered before the `next` fault began or ended. */
+/**
+ * Gives the time of the last answer if it came after the `next` fault row, since the count alone would suggest
+ * otherwise.
+ */
 function tellLateness(done: readonly OperationJob[], now: TrueTime, trace: Trace, next?: EventId): string | undefined {
   const last = done.reduce((latest, { until = 0 }) => (until <= now ? Math.max(latest, until) : latest), 0);
   return next !== undefined && last > trace.at(next) ? strings.lastAnswerAt(timeText(last)) : undefined;
 }
 
-/** It reads the scenario's lines, because what is sent later must not change the row. */
+/**
+ * Describes the load from the scenario's lines instead of the trace, so that the row does not change as the run grows.
+ */
 function tellLoad(run: Simulation, first: EventId): Pick<Fact, 'text' | 'processes'> {
   const { scenario, trace } = run;
   const lines = [...scenario.workload.filter(({ when }) => 'every' in when), trace.asked(trace.subject(first))];

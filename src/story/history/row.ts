@@ -5,7 +5,10 @@ import { firstSentences, withoutStop } from '../../core/base/words.ts';
 import type { FaultKind, ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 
-/** `requests` recur. `lead`: who leads, holds the lease or forms the chain. `broken`: a claim. `harm` breaks none. */
+/**
+ * `request` is a single request, and `requests` are recurring ones. `lead` is a change of leader, lease holder or
+ * chain. `broken` is a broken claim, and `harm` is damage that breaks no claim.
+ */
 export type RowKind = 'fault' | 'end' | 'request' | 'requests' | 'lead' | 'broken' | 'harm' | 'news';
 
 export interface Fate {
@@ -13,17 +16,17 @@ export interface Fate {
   readonly tone: 'done' | 'open' | 'failed';
 }
 
-/** What a row has come to by some time. */
+/** The parts of a row that change as the playhead advances. */
 export interface Growth {
   readonly fate?: Fate | undefined;
   /** A second line about the row itself. */
   readonly note?: string | undefined;
 }
 
-/** A row that needs no narrator, because the trace has it. */
+/** A row that is derived directly from the trace, without the narrator. */
 export interface Fact {
   readonly at: TrueTime;
-  /** It orders the rows of one instant. */
+  /** Orders the rows within one instant. */
   readonly event: EventId;
   readonly kind: RowKind;
   /** What its icon shows. */
@@ -31,10 +34,10 @@ export interface Fact {
   /** A short sentence with a subject, and without its full stop. */
   readonly text: string;
   readonly processes: readonly ProcessId[];
-  /** Where Next stops for it. */
+  /** The time at which the Next button stops for this row. */
   readonly stop: TrueTime;
   readonly growth: (at: TrueTime) => Growth;
-  /** Whether the narrator's sentence for this event says the same. */
+  /** Whether the narrator's sentence for this event describes the same thing as this row. */
   readonly tells: (event: EventId) => boolean;
 }
 
@@ -42,7 +45,7 @@ export function firstLine(words: Words): string {
   return String(withoutStop(firstSentences(words, 1)));
 }
 
-/** undefined: there is only one sentence. */
+/** The text after the first sentence, or undefined if there is none. */
 export function otherLines(words: Words): string | undefined {
   return (
     String(words)

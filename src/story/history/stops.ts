@@ -1,4 +1,4 @@
-/** Where Next and Back stop: at the narrator's moments, and at each fact that those leave out. */
+/** Where Next and Back stop: at the narrator's moments, and at every fact that no moment covers. */
 
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';

@@ -1,4 +1,4 @@
-/** The decisions behind a moment, and the sentence for one that a changed rule has turned. */
+/** The rule decisions behind a moment, and the sentences for decisions that a changed rule has altered. */
 
 import { fromTrace, type Words } from '#say';
 import * as strings from '#strings/decisions.ts';
@@ -47,7 +47,7 @@ function scenarioAt(run: Simulation, event: TraceEvent): Scenario {
   const { scenario } = run;
   const { original } = originOf(run);
   const subject = event.kind === 'fault' ? event.fault : -1;
-  // Events know a fault by its index, so only the end of a list can go.
+  // Events refer to faults by index, so lines can be removed only from the end of a list.
   const known = <One extends Line>(lines: readonly One[], least = 0) =>
     lines.slice(0, Math.max(least, lines.findLastIndex((line) => timesOf(line)[0] <= event.at) + 1));
   const faults = known(scenario.faults, Math.max(original?.faults.length ?? 0, subject + 1));
@@ -56,7 +56,10 @@ function scenarioAt(run: Simulation, event: TraceEvent): Scenario {
   return isWhole ? scenario : { ...scenario, faults, workload };
 }
 
-/** The decision that a moment is about: the one that its sentence names, or one that the original rule makes otherwise. */
+/**
+ * The decision that a moment is about: the one its sentence names, or one that the original rule would make
+ * differently.
+ */
 export function keyDecision(run: Simulation, { event, rule }: Pick<Moment, 'event' | 'rule'>): Decision | undefined {
   if (event === undefined || (rule === undefined && isUnchanged(run.scenario))) return undefined;
   const decisions = decisionsAt(run, event);
@@ -67,7 +70,7 @@ export function keyDecision(run: Simulation, { event, rule }: Pick<Moment, 'even
   );
 }
 
-/** The protocol's sentence, as far as the changed rules leave it true. In place of a withheld one, the bare step. */
+/** The protocol's sentence, if it is still true under the changed rules. Otherwise a plain description of the step. */
 export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefined {
   const { protocol } = run;
   const { event } = at;
@@ -88,14 +91,15 @@ export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefin
   };
   const restsOn = ({ rule, despite = [] }: Telling) => {
     const turned = [...decisionsAt(run, event.id), ...asked].flatMap((one) => (one?.departs ? one.rule.id : []));
-    // A sentence spells out the original formula, even where the changed one gives the same value.
+    // A sentence spells out the original formula, so it depends on that rule even if the changed one gives the same
+    // value.
     const formula = rule && rule.definition.gives !== 'condition' ? [rule.definition.id] : [];
     return [...turned, ...formula].filter((id) => despite.every(({ definition }) => definition.id !== id));
   };
   return underChanges(run, event.id, tell, restsOn) ?? (offered && tellBare(run, event, offered.weight));
 }
 
-/** The step's own words, which give no reason. */
+/** Describes the step with its own sentence, which gives no reason. */
 export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: Weight): Telling | undefined {
   const said = event.kind === 'step' ? protocol.sentence(event) : undefined;
   if (said === undefined) return undefined;
@@ -104,7 +108,9 @@ export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: W
   return { text: fromTrace(asSentence(said)), title, weight: weight === 'harm' ? 'key' : weight, focus: { chain: 1 } };
 }
 
-/** Adds where the original rule would decide otherwise. Such a step is told even if the protocol takes it for routine. */
+/**
+ * Adds a note if the original rule would decide differently. Such a step gets a sentence even if the protocol has none.
+ */
 export function withDifference(run: Simulation, event: TraceEvent, told: Telling | undefined): Telling | undefined {
   const { id, kind, process = '' } = event;
   const isTold = told !== undefined || ['receive', 'timer', 'crash', 'restart', 'invoke'].includes(kind);
@@ -116,7 +122,7 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
       consequence: difference,
       weight: 'key',
     };
-  // Once is enough for a rule that departs at every use, or that the sentence is not about.
+  // Give the note only once for a rule that differs at every use, or that the sentence is not about.
   const isAside = ({ rule }: Decision) =>
     rule.facts.length === 0 || told?.despite?.some((one) => one !== told.rule && one.definition.id === rule.id);
   if (told && !isFirstDifference(run, id) && differencesAt(run, id).every(isAside)) return told;
@@ -126,7 +132,10 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
   return { ...said, text: fittingAt(run, event.at, [said.text, note], [said.plain ?? said.text, note]) };
 }
 
-/** Says so if a flaw turns a decision of this step. A gallery run's own sentences were written for its flaw, and stay. */
+/**
+ * Adds a note if a flaw alters a decision in this step. A gallery run's sentences already cover its flaw, so their text
+ * is kept.
+ */
 function withFlaw(run: Simulation, { id, at }: TraceEvent, told: Telling): Telling {
   const flaw = flawsInForce(run).find(
     ({ changes }) => changes && decisionsAt(run, id).some(({ rule, departs }) => departs && rule.id in changes),
@@ -137,7 +146,9 @@ function withFlaw(run: Simulation, { id, at }: TraceEvent, told: Telling): Telli
   return { ...told, why: joined([told.why, note]), text: isSlide(run, at) ? told.text : text };
 }
 
-/** The picture shows the messages, so they are told only where the process records no step. */
+/**
+ * Describes the recorded steps. Messages are described only if there is no step, since the picture already shows them.
+ */
 function tellRoutine(run: Simulation, event: TraceEvent): Telling {
   const text = joined(stepTexts(run, event));
   return text === '' ? tellHandler(run, event, '') : { text, focus: { chain: 1 } };
@@ -148,14 +159,18 @@ export function citedEvents(run: Simulation): readonly EventId[] {
   return (hasDeparted(run) && run.verdicts.find(({ holds }) => holds === false)?.events) || [];
 }
 
-/** Whether a changed rule departs in this event's step, at the instant where it first does. */
+/**
+ * Whether a changed rule decides differently in this event's step, and this instant is the first at which a rule does.
+ */
 export function isFirstDifference(run: Simulation, event: EventId): boolean {
   const { trace, departures } = run;
   const isNow = (first: EventId) => first < trace.length && trace.at(first) === trace.at(event);
   return Object.values(departures).some(isNow) && differencesAt(run, event).length > 0;
 }
 
-/** The first difference of a run is often harmless. These many, counted back from a violation, are told too. */
+/**
+ * The number of differences just before a violation that are also told, because the first difference is often harmless.
+ */
 const LAST_DIFFERENCES = 2;
 
 /** Under a changed rule: the first difference, the moments that a broken claim cites, and the last differences before those. */

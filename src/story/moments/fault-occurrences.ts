@@ -12,7 +12,7 @@ import { hasArrived } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
 import { unsentBy } from '../staging/tell-staged.ts';
 
-/** A point of a run at which a fault shows. */
+/** A point in a run at which a fault begins, ends or turns out to be moot. */
 export interface FaultOccurrence {
   readonly index: number;
   readonly fault: Fault;
@@ -21,14 +21,16 @@ export interface FaultOccurrence {
   readonly start: EventId;
   /** The event that shows it best, such as the crash or the loss. */
   readonly event: EventId;
-  /** That event and the others that only record the fault. */
+  /** `event`, and the other events that merely record the fault. */
   readonly events: readonly EventId[];
 }
 
-/** With more faults than these, as a search makes them, those of one kind form a group. */
+/**
+ * If a run has more faults than this, as runs found by a search do, faults of the same kind are described as a group.
+ */
 const MAX_TOLD_SINGLY = 12;
 const SMALLEST_GROUP = 4;
-/** A fault's first loss is looked for in this many events. */
+/** The maximum number of events to scan after a fault. */
 const MAX_READ = 4_000;
 const RECORDS: readonly EventKind[] = ['crash', 'restart', 'pause', 'resume', 'clock'];
 
@@ -40,7 +42,7 @@ export const faultOccurrences = memoize((run: Simulation): readonly FaultOccurre
 });
 
 const occurrencesByTime = memoize((run: Simulation) => {
-  // At one instant, those that do nothing are told last.
+  // Within one instant, moot faults are told last.
   const all = faultOccurrences(run).toSorted((a, b) => Number(a.phase === 'moot') - Number(b.phase === 'moot'));
   return Map.groupBy(all, ({ event }) => run.trace.at(event));
 });
@@ -51,7 +53,7 @@ export function faultOccurrencesAt(run: Simulation, at: TrueTime): readonly Faul
 
 function occurrencesOf(run: Simulation, id: EventId): readonly FaultOccurrence[] {
   const { trace, scenario } = run;
-  // A fault on a kind of message is told at the first.
+  // A fault on a kind of message is told only at the first message that it hits.
   if (trace.number(id) > 0) return [];
   const index = trace.subject(id);
   const fault = present(scenario.faults[index], 'fault');
@@ -80,7 +82,7 @@ export function isSpareCopy(trace: Trace, id: EventId): boolean {
   return trace.kind(id) === 'lost' && trace.cause(id) >= 0 && hasArrived(trace.prefix(id), trace.cause(id));
 }
 
-/** Tests a `lost` event: did the message meet this crash, or one of the links that this fault cuts? */
+/** Returns a test for `lost` events: was the message lost to this crash, or on a link that this fault cuts? */
 export function isLostTo(trace: Trace, fault: Fault): (lost: EventId) => boolean {
   const links = linksCutBy(fault, trace.lanes);
   const crashed = fault.kind === 'crash' ? trace.lanes.indexOf(fault.process) : -1;
@@ -106,12 +108,14 @@ function firstLoss(trace: Trace, after: EventId, matches: (lost: EventId) => boo
   return undefined;
 }
 
-/** The faults that a sentence tells together with this one. The user's own are told singly, as they come. */
+/** The faults that share a sentence with this one. Faults that the user added always get their own sentence. */
 export function groupOf(run: Simulation, index: number): readonly number[] {
   return originOf(run).ownFaults.includes(index) ? [index] : likeFaults(run, index);
 }
 
-/** If the run has many faults, those of this one's kind, in the order of their times. The first speaks for all. */
+/**
+ * If the run has many faults, all those of the same kind as this one, in time order. The first represents the group.
+ */
 export function likeFaults(run: Simulation, index: number): readonly number[] {
   const { faults } = run.scenario;
   if (faults.length <= MAX_TOLD_SINGLY) return [index];
@@ -121,7 +125,10 @@ export function likeFaults(run: Simulation, index: number): readonly number[] {
   return peers.length <= MAX_TOLD_SINGLY || group.length < SMALLEST_GROUP ? [index] : group.map(([other]) => other);
 }
 
-/** Whether the story must stop here. The actions of a gallery run are its workload, and compete like other events. */
+/**
+ * Whether this occurrence must become a moment. A gallery run's actions are workload, so they are chosen like other
+ * events.
+ */
 export function isRequired(run: Simulation, { index, fault, phase }: FaultOccurrence): boolean {
   const group = groupOf(run, index);
   if (isOneOfMany(run, index)) return false;
@@ -129,7 +136,7 @@ export function isRequired(run: Simulation, { index, fault, phase }: FaultOccurr
   return group[0] === index && (originOf(run).ownFaults.includes(index) || !isAction(run, fault));
 }
 
-/** Whether the fault hits a single message, after many earlier ones of its kind have, as in a run that a search has made. */
+/** Whether this is a fault on a single message that follows many others of its kind, as in a run found by a search. */
 function isOneOfMany({ scenario: { faults } }: Simulation, index: number): boolean {
   const fault = faults[index];
   const isEarlier = (other: Fault) => other.kind === fault?.kind && other.at <= fault.at;

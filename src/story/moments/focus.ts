@@ -26,7 +26,7 @@ export interface FocusMessage {
   readonly weight: 'key' | 'chain' | 'sibling';
   /** From 1. Parallel messages share a number, and a sibling has none. */
   readonly step: number | undefined;
-  /** The sentence is about its not having arrived. */
+  /** The sentence is about the fact that this message has not arrived. */
   readonly isMissing: boolean;
   readonly tone?: 'settled' | 'fault' | undefined;
   /** What a fault has done to it: "+600 ms" or "twice". */
@@ -42,16 +42,16 @@ export interface Silence {
 
 const NO_FOCUS: Focus = { messages: [], silences: [] };
 
-/** A reader follows no more numbered steps than these. The oldest of a longer chain are left out. */
+/** The most numbered steps that a reader can follow. The oldest steps of a longer chain are left out. */
 const MAX_STEPS = 5;
-/** A handler that sends a burst shows its first types of message. */
+/** If a handler sends many types of message, only this many are shown. */
 const MAX_EFFECT_STEPS = 2;
 
 type Run = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
 /** The sends of parallel messages. */
 type Step = readonly EventId[];
 
-/** The sends that a moment's sentence may be about, by their part in it. */
+/** The sends that a moment's sentence may be about, grouped by their role in the moment. */
 interface Candidates extends Absences {
   /** The messages that led to the event, the latest first. */
   readonly chain: readonly EventId[];
@@ -66,7 +66,7 @@ interface Absences {
   readonly silences: readonly Silence[];
 }
 
-/** `view` also applies the author's marks that hold in that view alone. */
+/** With `view`, the author's marks that are specific to that view are applied too. */
 export function focusOf({ trace: whole, protocol, scenario }: Run, moment: Moment | undefined, view?: string): Focus {
   if (moment === undefined) return NO_FOCUS;
   const spec = moment.focus ?? {};
@@ -92,7 +92,10 @@ export function focusOf({ trace: whole, protocol, scenario }: Run, moment: Momen
   };
 }
 
-/** A message whose fault the sentence tells is the key. A delayed or duplicated one says so, in the colour of faults. */
+/**
+ * Makes a message the key message if the sentence is about a fault on it. Delayed and duplicated messages get a mark
+ * and the fault colour.
+ */
 function withHits(
   messages: readonly FocusMessage[],
   hits: readonly EventId[],
@@ -116,7 +119,7 @@ function candidatesOf(run: Run, { event, process, focus: spec = {} }: Moment): C
   };
 }
 
-/** The effects and all that the protocol asks for, and then as much of the chain as a reader can follow. */
+/** Takes the effects and all the messages that the protocol requests. Then adds the causal chain, up to `MAX_STEPS`. */
 function chooseSteps(trace: Trace, spec: FocusSpec, { chain, counted, missing, effects }: Candidates): readonly Step[] {
   const also = (spec.also ?? []).map((query) => findMessages(trace, query));
   let steps = [counted, missing, spec.sends ?? [], ...also, ...effects].reduce(withStep, []);
@@ -133,7 +136,7 @@ function chooseSteps(trace: Trace, spec: FocusSpec, { chain, counted, missing, e
 
 /** Adds and removes messages as the author's marks say, and sorts the steps by their first send. */
 function visibleSteps(trace: Trace, steps: readonly Step[], visibility: Visibility): readonly Step[] {
-  return broughtIn(trace, visibility)
+  return addedByAuthor(trace, visibility)
     .reduce(withStep, steps)
     .map((step) => step.filter((send) => !isHidden(trace, visibility, send)))
     .filter((step) => step.length > 0)
@@ -167,7 +170,7 @@ function weighted(steps: readonly Step[], key: EventId | undefined, faint: reado
   return [...numbered, ...faint.map((send): Weighted => ({ send, weight: 'sibling', step: undefined }))];
 }
 
-/** Adds a message's ends and colour. If both colours apply, that of faults wins. */
+/** Returns a function that adds a message's sender, receiver and tone. `fault` takes priority over `settled`. */
 function describer(trace: Trace, spec: FocusSpec, { missing }: Absences): (message: Weighted) => FocusMessage {
   const tones = new Map<EventId, FocusMessage['tone']>();
   for (const tone of ['settled', 'fault'] as const)
@@ -182,8 +185,8 @@ function describer(trace: Trace, spec: FocusSpec, { missing }: Absences): (messa
   });
 }
 
-/** The messages that the author has brought in. Those of one broadcast are one step. */
-function broughtIn(trace: Trace, { shown }: Visibility): readonly Step[] {
+/** The messages that the author's marks add to the focus. Messages of one broadcast form one step. */
+function addedByAuthor(trace: Trace, { shown }: Visibility): readonly Step[] {
   const sends = shown.filter((one) => typeof one === 'number').filter((id) => trace.kind(id) === 'send');
   return sends.map((send) => [send, ...siblingsOf(trace, send).filter((one) => sends.includes(one))]);
 }
@@ -196,7 +199,7 @@ function withStep(steps: readonly Step[], step: Step): readonly Step[] {
   return shared === undefined ? [...steps, added] : steps.map((one) => (one === shared ? [...one, ...added] : one));
 }
 
-/** The latest first, back to the request, timer or fault that began it. */
+/** The messages that led to the event, the latest first, back to the request, timer or fault that started the chain. */
 function chainOf(run: Run, event: EventId, length: number | undefined): readonly EventId[] {
   const { trace } = run;
   const chain: EventId[] = [];

@@ -11,16 +11,19 @@ import { originOf } from '../origin.ts';
 
 export interface Call {
   readonly job: OperationJob;
-  /** undefined: its client has not begun it. */
+  /** Undefined if the client has not started the request. */
   readonly invoke: EventId | undefined;
   readonly answer: EventId | undefined;
-  /** It has a line of its own in the scenario. The others recur. */
+  /** The request is scheduled once, by its own scenario line. Other requests are recurring. */
   readonly isSingle: boolean;
-  /** A single request that was added to a gallery run, chooses its server, or is in a run that is not from the gallery. */
+  /**
+   * The user's own request: a single request that was added to a gallery run, names its server, or is in a run that is
+   * not from the gallery.
+   */
   readonly isOwn: boolean;
 }
 
-/** Single requests after so many are a workload, and not presses. */
+/** Single requests beyond this number are treated as a workload, not as individual user actions. */
 const MAX_SINGLE = 100;
 /** A step is traced back to its request through at most this many causes. */
 const MAX_CAUSES = 200;
@@ -42,7 +45,10 @@ export function isOwnCall(run: Simulation, event: EventId): boolean {
   return callAt(run, event)?.isOwn === true;
 }
 
-/** The request that an event is a step of. A server's timer begins something new, but a client's only retries. */
+/**
+ * The request that caused an event. The search stops at a server's timer, which starts new work, but passes through a
+ * client's timer, which only retries.
+ */
 export function callBehind(run: Simulation, event: EventId): Call | undefined {
   const { trace } = run;
   for (let id = event, left = MAX_CAUSES; id >= 0 && left > 0; id = trace.cause(id), left -= 1) {
@@ -52,7 +58,10 @@ export function callBehind(run: Simulation, event: EventId): Call | undefined {
   return answeredWith(run, event);
 }
 
-/** The request of the one waiting client to which the process writes in the same step, as after a heartbeat's ack. */
+/**
+ * If the step sends exactly one message to a client, that client's open request. This covers replies that something
+ * else triggers, such as a heartbeat's ack.
+ */
 function answeredWith(run: Simulation, event: EventId): Call | undefined {
   const { trace } = run;
   if (trace.kind(event) !== 'step') return undefined;

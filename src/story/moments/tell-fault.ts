@@ -29,11 +29,13 @@ const QUOTED_LABEL = 40;
 export interface FaultWords {
   readonly title: Words;
   readonly text: Words;
-  /** Its words in the history, if `text` is too long for that or says too little. */
+  /** The text for the history row, if `text` is too long or too vague for it. */
   readonly row?: Words | undefined;
-  /** A second sentence, for a fault that has its moment to itself. */
+  /** A second sentence, shown if nothing else shares the fault's moment. */
   readonly remark?: Words | false;
-  /** Faults of one instant with the same function share a sentence. */
+  /**
+   * Builds one sentence for several processes. Simultaneous faults that have the same function here share a sentence.
+   */
   readonly shared?: (names: readonly string[], count: number) => Words;
   /** The fault did not do what its kind usually does, so the protocol's sentence for it is not used. */
   readonly isUnusual?: boolean;
@@ -48,11 +50,11 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
       text: joined([tellMoot(run, fault), whyNotStaged(run, fault) && strings.faultDoesNothing]),
       isUnusual: true,
     };
-  if (phase === 'end') return ofEnd(run, occurrence);
+  if (phase === 'end') return tellEnd(run, occurrence);
   if (phase === 'begin' && repeatsCut(run, occurrence))
     return { title: titles.staysCut, text: strings.cutAgain, isUnusual: true };
   const words: FaultWords =
-    trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : ofBegin(run, occurrence);
+    trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : tellBegin(run, occurrence);
   if (hitsMany(fault)) {
     const andMore = (text: Words) => joined([text, strings.soDoMore]);
     return { ...words, text: andMore(words.text), row: words.row && andMore(words.row), isUnusual: true };
@@ -61,7 +63,7 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
   return unsent ? { title: words.title, text: unsent, isUnusual: true } : words;
 }
 
-function ofPartition(groups: readonly (readonly ProcessId[])[]): FaultWords {
+function tellPartition(groups: readonly (readonly ProcessId[])[]): FaultWords {
   const [one = [], other = []] = groups;
   if (groups.length > 2) return { title: titles.partition, text: strings.cutIntoParts(groups.length) };
   const [few, many] = one.length <= other.length ? [one, other] : [other, one];
@@ -72,7 +74,7 @@ function ofPartition(groups: readonly (readonly ProcessId[])[]): FaultWords {
   };
 }
 
-function ofTrigger(run: Simulation, fault: Extract<Fault, { kind: 'trigger' }>): FaultWords {
+function tellTrigger(run: Simulation, fault: Extract<Fault, { kind: 'trigger' }>): FaultWords {
   const { process } = fault;
   if (isAction(run, fault))
     return { title: titles.acts(process), text: strings.isPrompted(process, actionTitle(run, fault)) };
@@ -81,13 +83,13 @@ function ofTrigger(run: Simulation, fault: Extract<Fault, { kind: 'trigger' }>):
   return { ...words, remark: strings.timerIs(timer), row: strings.isFiredEarly(timer, process) };
 }
 
-function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
+function tellBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
   const { fault } = occurrence;
   switch (fault.kind) {
     case 'crash':
     case 'restart':
     case 'pause':
-      return ofProcess(run, occurrence, fault.process);
+      return tellProcessChange(run, occurrence, fault.process);
     case 'wipe': {
       const tell = run.trace.kind(occurrence.event) === 'restart' ? strings.restartedEmpty : strings.wiped;
       return {
@@ -97,7 +99,7 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
       };
     }
     case 'partition':
-      return ofPartition(fault.groups.map((group) => presentIn(run, group, occurrence.event)));
+      return tellPartition(fault.groups.map((group) => presentIn(run, group, occurrence.event)));
     case 'isolate':
       return shared(titles.isCutOff(fault.process), strings.isolated, fault.process);
     case 'cut':
@@ -123,7 +125,7 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
     case 'corrupt':
       return shared(titles.lies(fault.process), strings.lies, fault.process);
     case 'trigger':
-      return ofTrigger(run, fault);
+      return tellTrigger(run, fault);
     case 'drop':
     case 'lose':
       return {
@@ -145,7 +147,7 @@ function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
   }
 }
 
-/** Equal for two cuts of one kind that part the same processes, however they are written. */
+/** A key that is equal for two faults of one kind that separate the same processes, however they are written. */
 export function cutKey(run: Simulation, fault: Fault, event: EventId): string | undefined {
   if (fault.kind === 'isolate') return `isolate ${fault.process}`;
   if (fault.kind === 'cut')
@@ -155,7 +157,7 @@ export function cutKey(run: Simulation, fault: Fault, event: EventId): string | 
   return sides.sort().join('/');
 }
 
-/** Whether an earlier fault has kept the same cut up to this instant. */
+/** Whether an earlier fault with the same cut was still in force up to this instant. */
 function repeatsCut(run: Simulation, { fault, event }: FaultOccurrence): boolean {
   const key = cutKey(run, fault, event);
   if (key === undefined) return false;
@@ -168,7 +170,10 @@ function repeatsCut(run: Simulation, { fault, event }: FaultOccurrence): boolean
   );
 }
 
-/** A client that an edit adds later gets a side too. It is left out, so that the sentence stays the same. */
+/**
+ * The members of `group` that take part in the run by this event. A client that an edit adds later is also given a side
+ * in a partition. It is left out, so that the edit does not change the sentence.
+ */
 function presentIn(run: Simulation, group: readonly ProcessId[], event: EventId): readonly ProcessId[] {
   const { trace, scenario } = run;
   const senders = trace.calls(0, trace.countAt(trace.at(event))).map((id) => trace.lanes[trace.lane(id)]);
@@ -177,22 +182,22 @@ function presentIn(run: Simulation, group: readonly ProcessId[], event: EventId)
   return present.length > 0 ? present : group;
 }
 
-function ofEnd(run: Simulation, occurrence: FaultOccurrence): FaultWords {
+function tellEnd(run: Simulation, occurrence: FaultOccurrence): FaultWords {
   const { fault } = occurrence;
   const title = titles.faultEnds;
-  // A process that is down or paused gains nothing yet.
+  // If the process is still down or paused, say so, because the end of this fault does not help it yet.
   const stateOf = (process: ProcessId) =>
     tellObstacles(passingWorld(run, run.trace.at(occurrence.event)), undefined, [process]);
   switch (fault.kind) {
     case 'crash':
     case 'pause':
-      return ofProcess(run, occurrence, fault.process);
+      return tellProcessChange(run, occurrence, fault.process);
     case 'partition':
-      return ofHealing(run, occurrence, strings.partitionEnds);
+      return tellHealing(run, occurrence, strings.partitionEnds);
     case 'isolate':
-      return ofHealing(run, occurrence, joined([strings.isolationEnds(fault.process), stateOf(fault.process)]));
+      return tellHealing(run, occurrence, joined([strings.isolationEnds(fault.process), stateOf(fault.process)]));
     case 'cut':
-      return ofHealing(run, occurrence, tellCutEnd(fault));
+      return tellHealing(run, occurrence, tellCutEnd(fault));
     case 'hold':
       return { title, text: strings.holdEnds };
     case 'corrupt':
@@ -208,7 +213,7 @@ function ofEnd(run: Simulation, occurrence: FaultOccurrence): FaultWords {
   }
 }
 
-/** A process that stores nothing loses no more with its disk than in any restart. */
+/** Whether a wipe is the same as a normal restart, because the process had nothing in stable storage. */
 function isPlainRestart(run: Simulation, { event }: FaultOccurrence): boolean {
   const { trace } = run;
   if (trace.kind(event) !== 'restart') return false;
@@ -216,11 +221,14 @@ function isPlainRestart(run: Simulation, { event }: FaultOccurrence): boolean {
   return Object.keys(before?.stable ?? {}).length === 0;
 }
 
-/** Faults can overlap, so it tells what happened to the process, not what the fault asked for. */
-function ofProcess(run: Simulation, { event, phase }: FaultOccurrence, process: ProcessId): FaultWords {
+/**
+ * Describes what actually happened to the process. With overlapping faults, that may differ from what the fault
+ * specifies.
+ */
+function tellProcessChange(run: Simulation, { event, phase }: FaultOccurrence, process: ProcessId): FaultWords {
   const at = run.trace.at(event);
   const kind = run.trace.kind(event);
-  // What a crash or a pause means is said once in a run.
+  // Explain what a crash or a pause means only the first time in a run.
   const isFirst = eventsOfKind(run.trace, kind)[0] === event;
   switch (kind) {
     case 'crash':
@@ -247,8 +255,11 @@ function ofProcess(run: Simulation, { event, phase }: FaultOccurrence, process: 
   }
 }
 
-/** `healed` is said only if no other fault keeps one of its links cut; for a partition, any link. */
-function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: Words): FaultWords {
+/**
+ * Uses the text `healed` only if no other fault still cuts one of this fault's links. After a partition, no link at all
+ * may still be cut.
+ */
+function tellHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: Words): FaultWords {
   const { lanes } = run.trace;
   const world = passingWorld(run, run.trace.at(event));
   const present = presentIn(run, lanes, event);
@@ -257,7 +268,7 @@ function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: W
     processes: world.processes.filter(({ id }) => present.includes(id)),
     links: world.links.filter(({ from, to }) => present.includes(from) && present.includes(to)),
   });
-  // A client without a request is named only if its links are the last that are cut.
+  // Mention a client without requests only if its links are the only ones still cut.
   const rest = amongPresent || tellSides(world);
   const staysCut = (link: number) =>
     isCut(world, lanes[Math.floor(link / lanes.length)] ?? '', lanes[link % lanes.length] ?? '');

@@ -32,8 +32,8 @@ export function firstUndone(entries: readonly Entry[]): Job | undefined {
 }
 
 /**
- * Faults may hit work that has failed already. Runs without them only decide which faults are left out: every
- * sentence is about this run.
+ * The cause of the first undone job. A fault may hit work that had already failed, so this reruns the scenario without
+ * the later faults to rule them out. The sentence still describes only this run.
  */
 export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Pieces<Words> {
   const { scenario } = run;
@@ -62,7 +62,7 @@ export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Piece
     before = at;
   }
   if (before === undefined) return causeOf(run, job);
-  // What holds the work up at the end says more, unless it is one of the faults that came too late to matter.
+  // Prefer the obstacle at the end of the run, unless it is one of the faults that came too late to matter.
   const latest = causeOf(run, job);
   const named = processesIn(run, asSaid(latest).data);
   const isNamed = (fault: Fault) => (fault.kind !== 'crash' && fault.kind !== 'pause') || named.includes(fault.process);
@@ -77,7 +77,7 @@ function isOutageAt(fault: Fault, at: TrueTime): boolean {
   );
 }
 
-/** `before`: outages from this time on are no cause. */
+/** Outages that start at or after `before` are not considered as causes. */
 export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime): Words {
   if (job === undefined) return '';
   const { trace, reached } = run;
@@ -105,7 +105,7 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
   const wait = hindrance(end);
   const tellAt = before === undefined ? strings.atTime : strings.beforeTime;
   const datedWait = wait === '' || areSameWords(wait, hindrance(reached)) ? wait : dated(wait, before ?? end, tellAt);
-  // What is out of order at the end is no cause of an operation that never met it.
+  // Blame the lost message, not an outage at the end of the run that the operation never ran into.
   if (
     lost !== undefined &&
     blocked.length === 0 &&
@@ -128,7 +128,10 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
   return joined([datedWait, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
 }
 
-/** A job that is no operation waits for what was sent when it became due, and at the timers of its process. */
+/**
+ * The setbacks of the messages that a job waits for: those sent when it became due, and those that its process sends
+ * from timers.
+ */
 function setbacksOfJob(run: Simulation, { process, from, until = run.reached, isUnsent }: Job): readonly Setback[] {
   const trace = run.trace.prefix(run.trace.countAt(until));
   const first = trace.countAt(from - 1);
@@ -142,7 +145,7 @@ function setbacksOfJob(run: Simulation, { process, from, until = run.reached, is
   return isUnsent ? [] : setbacksOf(past, exchangeOf(trace, first, isFirst), lane, true);
 }
 
-/** The receivers that the first sender of these messages cannot reach. */
+/** Describes the receivers that the sender of the first of these messages cannot reach. */
 function tellBlockers(run: Simulation, blocked: readonly EventId[], at: TrueTime): Words {
   const links = blocked.map((send) => endsOf(run.trace, send));
   return tellObstacles(

@@ -1,4 +1,6 @@
-/** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
+/**
+ * The last moment of a run: how it ended, in the user's terms. Only this module decides its colour (docs/effects.md).
+ */
 
 import { alreadySays, areSameWords, asSaid, fromTrace, uncoloured, type Words, withPhrases } from '#say';
 import { notCompared } from '#strings/decisions.ts';
@@ -35,11 +37,13 @@ import { findAssumptionNotes } from './unmet-assumptions.ts';
 
 export interface Outcome extends Moment {
   readonly result: Result;
-  /** For the answer to a press: what went wrong and why, without what still holds. */
+  /** A short form, shown in answer to a user's action: what went wrong and why, without the claims that still hold. */
   readonly brief: Words;
-  /** Why a run without damage is not green. Its `result` is then `open`, though the library calls it `fine`. */
+  /**
+   * Why a run without damage is not shown as green. Its `result` is then `open`, although the library reports `fine`.
+   */
   readonly doubt?: Doubt['kind'] | undefined;
-  /** What the run was lucky with, or what allows its damage. */
+  /** The risk that the run escaped by luck, or that explains why its damage is allowed. */
   readonly risk?: Risk | undefined;
   /** The damage is a claim that first breaks after the run's end. The `result` is then `allowed`. */
   readonly breaksLater?: boolean;
@@ -48,7 +52,7 @@ type Ending = Sentence & Pick<Outcome, 'result' | 'breaksLater'> & { readonly br
 
 const concluded = memoizePieces(conclude);
 
-/** undefined while the run is being computed. It may run on, so the page uses `findOutcome`. */
+/** Undefined while the run is being computed. This may simulate further and block, so the page uses `findOutcome`. */
 export function outcomeOf(simulation: Simulation): Outcome | undefined {
   return atOnce(findOutcome(simulation));
 }
@@ -57,17 +61,19 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
   return simulation.status === 'running' ? undefined : yield* concluded(simulation);
 }
 
-/** The colour of a finished run by itself: it is compared with no other, not even under the original rules. */
+/**
+ * The result of a finished run on its own, without comparing it with any other run, even one with the original rules.
+ */
 export function* resultOf(run: Simulation): Pieces<Outcome['result']> {
   if (run.verdicts.some(({ holds }) => holds === false)) return 'broken';
-  return run.overflow ? 'open' : ofAccount(yield* accountOf(run), '').result;
+  return run.overflow ? 'open' : endingOfAccount(yield* accountOf(run), '').result;
 }
 
 function* conclude(run: Simulation): Pieces<Outcome> {
   const told = run.status === 'finished' ? toldOutcome(run) : undefined;
   let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
   const broken = firstBroken(run);
-  if (broken !== undefined) ending = yield* ofBrokenClaim(run, broken, told);
+  if (broken !== undefined) ending = yield* endingOfBrokenClaim(run, broken, told);
   else if (run.overflow) ending = { text: fromTrace(run.overflow.translation ?? run.overflow.message), result: 'open' };
   else if (run.status === 'finished') {
     const account = yield* accountOf(run);
@@ -96,10 +102,10 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   };
 }
 
-function* ofBrokenClaim(run: Simulation, broken: Verdict, told: OutcomeTelling | undefined): Pieces<Ending> {
-  const main = told?.result === 'allowed' ? told : { text: ofBroken(run) };
-  // After an edit, the protocol's harm need not be the one that breaks the claim.
-  const finding = main === told && originOf(run).isEdited ? ofBroken(run) : '';
+function* endingOfBrokenClaim(run: Simulation, broken: Verdict, told: OutcomeTelling | undefined): Pieces<Ending> {
+  const main = told?.result === 'allowed' ? told : { text: tellBrokenClaims(run) };
+  // After an edit, the harm that the protocol describes may not be what breaks the claim.
+  const finding = main === told && originOf(run).isEdited ? tellBrokenClaims(run) : '';
   const isNews = finding !== '' && addsData(run, findingOf(run, broken), main.text);
   const harm = firstThatFits(run, [main.text, isNews ? finding : ''], [main.text]);
   const loss = yield* lossBeside(run, yield* originalRun(run));
@@ -107,13 +113,13 @@ function* ofBrokenClaim(run: Simulation, broken: Verdict, told: OutcomeTelling |
   const note = (yield* findAssumptionNotes(run)).get(broken.claim);
   const dated = datedFinding(run, broken);
   const first = firstSentences(dated, 1);
-  // A finding of two sentences leaves no room to say that a claim is broken.
+  // If the finding has several sentences, drop the words "a claim is broken" to keep the brief form short.
   const start = main === told || areSameWords(first, dated) ? main.text : dated;
   const brief = note ? joined([strings.isBroken(first), note]) : firstSentences(joined([start, finding && dated]), 2);
   return { ...main, brief, text: firstThatFits(run, [harm, note, ...more], [harm, note]), result: 'broken' };
 }
 
-/** A finding that names no other process or value than the protocol's sentence only says it again. */
+/** Whether the finding names a process or value that the protocol's sentence does not. Otherwise it is redundant. */
 function addsData(run: Simulation, finding: string, sentence: Words): boolean {
   const dataIn = (labels: readonly string[]) => [...processesIn(run, labels), ...valuesIn(run, labels)];
   const known = dataIn(asSaid(sentence).data);
@@ -122,22 +128,25 @@ function addsData(run: Simulation, finding: string, sentence: Words): boolean {
 
 function withDoubt(run: Simulation, ending: Ending, doubt: Doubt): Ending {
   const [first, more] = [1, 2].map((count) => firstSentences(ending.text, count));
-  // `withLastFaults` tells a request that has missed its condition.
+  // Do not mention a request whose condition was never met, because `withLastFaults` does that.
   const last = doubt.kind === 'undone' && tellUnmade(run) ? '' : doubt.text;
   const text = firstThatFits(run, [ending.text, last], [more, last], [first, last], [doubt.text]);
   return { ...ending, text, brief: joined([more, doubt.text]), result: 'open' };
 }
 
-/** A goal, a changed rule or a limit adds what must not be left out. */
+/** With a goal, a changed rule or an exceeded limit, the full text is used, because none of it may be left out. */
 function briefOf(run: Simulation, { text, brief = firstSentences(text, 2) }: Ending): Words {
   const isPlain = !hasGoal(run) && statedMatches(run).length === 0 && run.scenario.rules === undefined && !run.overflow;
   return isPlain ? brief : joined([text, tellUntested(run)]);
 }
 
-/** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
+/**
+ * Compares the run with one under the original rules. Work that only the original completes makes the result `broken`.
+ * Any other loss makes it `allowed`.
+ */
 function* withLoss(account: Account, cause: Words): Pieces<Ending> {
   const { run } = account;
-  const ending = ofAccount(account, cause);
+  const ending = endingOfAccount(account, cause);
   const original = yield* originalRun(run);
   const loss = yield* lossBeside(run, original);
   if (loss === undefined) {
@@ -149,14 +158,14 @@ function* withLoss(account: Account, cause: Words): Pieces<Ending> {
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
   const harm = account.told?.result === 'allowed' && !alreadySays(account.told.text, fact) ? account.told.text : '';
   const job = firstUndone(entries);
-  // No fault is named, since the original does the work despite it.
+  // Do not blame a fault, since the original rules complete the work despite the same faults.
   const why = job?.status === 'waiting' && job.process ? waitAt(run, job.process, run.reached)?.text : job?.reason;
   const then = tellLater(account, entries);
   const words = firstThatFits(run, [harm, fact, then, why, comparison], [harm, fact, then, comparison]);
   return { text: withHarm(words, fact), result: 'broken' };
 }
 
-/** A run that reaches its goal has done its work. Only a broken claim changes that colour. */
+/** A run that reaches its goal is `fine`, unless its result is `broken`. */
 function withGoal(run: Simulation, ending: Ending): Ending {
   const { result } = ending;
   const success = successOf(run);
@@ -178,8 +187,8 @@ function withGoal(run: Simulation, ending: Ending): Ending {
   return { ...ending, text: firstThatFits(run, [ending.text, ...seen], [ending.text]) };
 }
 
-/** A protocol can make the colour worse than the account's, never better. */
-function ofAccount(account: Account, why: Words): Ending {
+/** The protocol's own outcome can make the result worse than the account of the work, but never better. */
+function endingOfAccount(account: Account, why: Words): Ending {
   const { run, told, status, later } = account;
   const entries = account.entries.filter((one) => one.status === status);
   const amount = tellEntries(entries);
@@ -208,7 +217,7 @@ function ofAccount(account: Account, why: Words): Ending {
     return { text: withHarm(words, amount), brief, focus, result: 'allowed' };
   }
   if (told === undefined) {
-    const { text, result } = ofClaims(run);
+    const { text, result } = endingOfClaims(run);
     const isUnchecked = result === 'fine' && amount === '' && run.verdicts.every(({ type }) => type === 'safety');
     const trouble = isUnchecked ? tellHindrance(run, undefined, run.reached) : '';
     if (trouble === '') return { text: joined([amount, text]), result };
@@ -226,7 +235,10 @@ function withHarm(words: Words, harm: Words): Words {
   return withPhrases(words, { fault: withoutStop(asSaid(harm)) });
 }
 
-/** Adds the faults that no earlier moment can tell: those at the very end or after it, and on messages never sent. */
+/**
+ * Adds the faults that no earlier moment covers: those at or after the end of the run, and those on messages never
+ * sent.
+ */
 function withLastFaults(run: Simulation, ending: Words): Worded & Pick<Moment, 'faults'> {
   const occurrences = faultOccurrencesAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
   const late = run.scenario.faults.flatMap((fault, index) =>
@@ -242,8 +254,8 @@ function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
   return shownClaims(run).filter((_, index) => !run.protocol.monitors[index]?.isAboutErrors);
 }
 
-/** Code of one's own has only its findings to tell the end, so a second one is added. */
-function ofBroken(run: Simulation): Words {
+/** Describes the first broken claim. User code has no narration apart from its findings, so it also gets the second. */
+function tellBrokenClaims(run: Simulation): Words {
   const { protocol } = run;
   const findings = shownClaims(run).flatMap(({ verdict, standing }) =>
     verdict.holds === false && standing !== 'inapplicable' ? datedFinding(run, verdict) : [],
@@ -253,7 +265,7 @@ function ofBroken(run: Simulation): Words {
   return shortened(strings.areBroken(findings.length, withoutStop(first), second));
 }
 
-function ofClaims(simulation: Simulation): Pick<Ending, 'text' | 'result'> {
+function endingOfClaims(simulation: Simulation): Pick<Ending, 'text' | 'result'> {
   const claims = checkedClaims(simulation);
   if (claims.length === 0) return { text: strings.nothingChecked, result: 'open' };
   const open = countOf(claims, 'awaited', 'inapplicable');

@@ -19,7 +19,10 @@ export interface Unsent {
   readonly reason: Words;
 }
 
-/** Single requests only. A gallery run's own count only if an edit has taken their condition or their role away. */
+/**
+ * Covers single requests only. A gallery run's original requests are listed only if, after an edit, their condition is
+ * never met or their role is vacant.
+ */
 export const unsentRequests = memoize(findUnsent);
 
 function findUnsent(run: Simulation): readonly Unsent[] {
@@ -49,7 +52,7 @@ function findUnsent(run: Simulation): readonly Unsent[] {
   });
 }
 
-/** The usual case. It spares a long run the account of all its operations. */
+/** A fast check for the usual case. It avoids computing `operationJobs` for a long run. */
 function isSentAtOnce({ scenario, trace }: Simulation, request: Request): boolean {
   const [at] = timesOf(request);
   const lane = trace.lanes.indexOf(request.client);
@@ -65,7 +68,7 @@ function whyForgotten(request: Request, at: number): Words {
     : strings.isDownAt(request.client, timeText(at));
 }
 
-/** undefined: nothing holds the client up, so it has taken the request without recording an operation. */
+/** Undefined if nothing blocks the client. It has then accepted the request without recording an operation. */
 function whyWaiting(run: Simulation, { client }: Request, isBusy: boolean): Words | undefined {
   const status = passingWorld(run, run.reached).processes.find(({ id }) => id === client)?.status;
   if (status === 'paused') return strings.isPausedToTheEnd(client);

@@ -24,18 +24,18 @@ export function captionOf({ trace, protocol, scenario }: Simulation, send: Event
 export function messageOf(run: Simulation, send: EventId): Words {
   const { from, to } = endsOf(run.trace, send);
   const caption = captionOf(run, send);
-  // The caption of an empty answer would make a riddle: The message “nothing” is lost.
+  // Add the type to the caption "nothing", because 'The message “nothing” is lost' would be confusing.
   return strings.message(caption === 'nothing' ? `${inWords(run.trace.word(send))}: ${caption}` : caption, from, to);
 }
 
-/** Like `messageOf`, for a label beside the picture, so with the message's type if the picture has it. */
+/** Like `messageOf`, but for a label beside the picture. It includes the message's type if the picture's labels do. */
 export function labelOfMessage(run: Simulation, send: EventId): Words {
   if (!run.scenario.labels) return messageOf(run, send);
   const { from, to } = endsOf(run.trace, send);
   return strings.message(messageLabel(run.scenario, run.trace.word(send), captionOf(run, send)), from, to);
 }
 
-/** All that get this message, if it is a broadcast. */
+/** The receivers of this message and of the rest of its broadcast. */
 export function receiversOf(run: Simulation, send: EventId): readonly ProcessId[] {
   const sends = sendsOf(run.trace, send).filter((one) => captionOf(run, one) === captionOf(run, send));
   return [...new Set(sends.map((one) => endsOf(run.trace, one).to))];

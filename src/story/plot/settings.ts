@@ -42,7 +42,7 @@ export interface Setting {
   /** Its value in the scenario, with times in ms. */
   readonly current?: Json | undefined;
   readonly option?: OptionDefinition;
-  /** The values to offer, where they do not follow from `current`. */
+  /** The values to offer, if they cannot be derived from `current`. */
   readonly choices?: readonly string[] | undefined;
   apply(json: ScenarioJson, value: Json): unknown;
 }
@@ -109,7 +109,7 @@ function ofLoad({ scenario }: Subject, { workload = [] }: ScenarioJson): readonl
   ];
 }
 
-/** Further clients copy the repeated requests of the `before` first ones, in turn. */
+/** Added clients copy the recurring requests of the original `before` clients, in round-robin order. */
 function withClients(before: number): Setting['apply'] {
   return ({ workload = [], ...json }, clients) => {
     const ids = numbered('C', clamp(Number(clients), 0, MAX_CLIENTS));
@@ -179,7 +179,7 @@ function withLength({ ends: _, ...fault }: FaultJson, length: Json): FaultJson {
   return fault.when === undefined ? { ...fault, until: addMs(fault.at, length) } : { ...fault, for: length };
 }
 
-/** The time takes the place of a condition. */
+/** Sets the fault's start time and keeps its length. The time replaces any condition. */
 function withStart(fault: FaultJson, at: Json): FaultJson {
   const length = lengthOf(fault);
   const timed = ['when', 'after', 'for', 'afterEvent'].reduce(without, fault);

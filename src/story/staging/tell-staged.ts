@@ -1,4 +1,4 @@
-/** Sentences on what a role, a condition or a kind of message has come to in a run. */
+/** Sentences on why a staged line (one with a role, a condition or a kind of message) did not act as written. */
 
 import type { Words } from '#say';
 import * as strings from '#strings/world.ts';
@@ -11,7 +11,7 @@ import { dueOf } from '../../core/sim/staging/written.ts';
 import { endsOf, fateOf } from '../find-messages.ts';
 import { captionOf } from '../path/message-words.ts';
 
-/** For a finished run. undefined: the line is plain, or has found its target. */
+/** Why a staged line had no effect in a finished run. Undefined if the line is not staged, or has found its target. */
 export function whyNotStaged({ reached }: Simulation, one: Line): Words | undefined {
   if (one.staged === undefined) return undefined;
   const { line, condition = '', missing, isHit } = one.staged;
@@ -29,12 +29,12 @@ export function tellUnmade(run: Simulation): Words {
   return request ? joined([strings.requestIsNotMade(request.client, request.op), whyNotStaged(run, request)]) : '';
 }
 
-/** The sends that a crash right after an event has destroyed. */
+/** The messages that the process sent after the fault's `afterEvent`, and that were lost with the crash. */
 export function unsentBy({ trace }: Pick<Simulation, 'trace'>, fault: Fault): readonly EventId[] {
   if ((fault.kind !== 'crash' && fault.kind !== 'wipe') || fault.afterEvent === undefined) return [];
   const end = trace.countAt(fault.at - 1);
   const lane = trace.lanes.indexOf(fault.process);
-  // A message onto a cut link is lost anyway.
+  // Do not count a message sent on a cut link, which would be lost anyway.
   const isDropped = (send: EventId) => {
     const fate = fateOf(trace, send);
     return fate === undefined || trace.word(fate) === 'dropped';

@@ -1,4 +1,4 @@
-/** For a fault that does no harm and has no other reason: the first thing that it changes. */
+/** Describes the first change that a fault causes. It is used for harmless faults that have no other explanation. */
 import type { Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../core/base/words.ts';
@@ -22,7 +22,7 @@ export function tellFirstChange(run: Simulation, before: Simulation): Words {
   const [caption, time] = [captionOf(one, send), timeText(one.trace.at(send))];
   const alike = (where: Simulation, ids: readonly EventId[]) =>
     ids.filter((id) => kindOf(where, id) === kindOf(one, send) && captionOf(where, id) === caption);
-  // Of a message that is sent more often in one run, no copy is known to stand for another.
+  // If one run sends the message more often, its copies cannot be matched up, so report it as added or missing.
   const [moved, ...more] = alike(other, others);
   if (moved === undefined || alike(one, own).length !== more.length + 1)
     return (isAdded ? strings.firstSends : strings.firstOmits)(from, caption, to, time);
@@ -30,7 +30,9 @@ export function tellFirstChange(run: Simulation, before: Simulation): Words {
   return strings.firstMoves(from, caption, to, isAdded ? time : otherTime, isAdded ? otherTime : time);
 }
 
-/** The other run sends no such message at that time. */
+/**
+ * The sends of `run` for which `other` has no message of the same type, on the same link, at the same displayed time.
+ */
 function sendsOnlyIn(run: Simulation, other: Simulation): readonly EventId[] {
   const keyOf = (one: Simulation, send: EventId) => `${timeText(one.trace.at(send))} ${kindOf(one, send)}`;
   const others = new Set(eventsOfKind(other.trace, 'send').map((id) => keyOf(other, id)));

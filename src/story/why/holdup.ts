@@ -13,24 +13,24 @@ import { exchangeOf, setbacksOf, silenceOf } from './waits.ts';
 
 export interface Holdup {
   readonly text: Words;
-  /** Indices of the scenario's faults. Empty if it was chance, or the protocol's own doing. */
+  /** Indices of the faults to blame. Empty if the cause was chance or the protocol itself. */
   readonly blames: readonly number[];
-  /** The messages that it speaks of. */
+  /** The messages that the text mentions. */
   readonly sends: readonly EventId[];
-  /** It tells why the client's timer ran out, and not why the operation was refused. */
+  /** The text explains why the client timed out, not why the operation was refused. */
   readonly endsTry?: boolean;
 }
 
 /** Only the last tries of an operation are read. */
 const MAX_TRIES = 8;
 
-/** Why the operation had no answer yet at `at`, was retried or has failed. The latest try that met a setback tells. */
+/** Why the operation was unanswered at `at`, was retried, or failed. It uses the latest attempt that had a setback. */
 export function holdupOf(run: RunSoFar, invoke: EventId, at: TrueTime): Holdup | undefined {
   const sofar = pastOf(run, run.trace.countAt(at), at);
   const { trace } = sofar;
   const lane = trace.lane(invoke);
   const end = endOfOperation(trace, invoke);
-  const tell = (setbacks: readonly Setback[]) => told(sofar, lane, setbacks, end === undefined);
+  const tell = (setbacks: readonly Setback[]) => describeSetbacks(sofar, lane, setbacks, end === undefined);
   if (end !== undefined && trace.kind(end) === 'crash') return tell([stopOf(sofar, end, invoke)]);
   const marks = [invoke];
   for (let id = trace.next('timer', invoke, end); id < (end ?? trace.length); id = trace.next('timer', id + 1, end))
@@ -41,7 +41,7 @@ export function holdupOf(run: RunSoFar, invoke: EventId, at: TrueTime): Holdup |
     if (timeout === undefined && end !== undefined) continue;
     const past = timeout === undefined ? sofar : pastOf(run, timeout + 1);
     const own = sendsOf(trace, start).filter((id) => trace.cause(id) === start);
-    // A retry may ask for something else as well, such as the way to the server.
+    // A retry may also send other requests, such as a lookup of the server. Prefer those of the original type.
     const again = own.filter((id) => trace.word(id) === trace.word(first ?? id));
     const exchange = exchangeOf(past.trace, start, (send) => (again.length > 0 ? again : own).includes(send));
     const holdup = tell(setbacksOf(past, exchange, lane, timeout !== undefined));
@@ -50,7 +50,7 @@ export function holdupOf(run: RunSoFar, invoke: EventId, at: TrueTime): Holdup |
   return undefined;
 }
 
-/** Its answer, or the event at which its client gives up or crashes. */
+/** The event that ends an operation: its answer, or its client giving up or crashing. */
 function endOfOperation(trace: Trace, invoke: EventId): EventId | undefined {
   const lane = trace.lane(invoke);
   const answer = trace.calls(invoke + 1).find((id) => trace.subject(id) === trace.subject(invoke));
@@ -59,38 +59,41 @@ function endOfOperation(trace: Trace, invoke: EventId): EventId | undefined {
   return crash ?? giveUp ?? answer;
 }
 
-/** The timer that has led from this try to a refusal, such as that of a coordinator which misses a vote. */
+/** The timeout that turned this attempt into a refusal, such as that of a coordinator waiting for a vote. */
 function timeoutBehind(trace: Trace, end: EventId, start: EventId): EventId | undefined {
   if (trace.kind(end) !== 'respond' || trace.answered(trace.subject(end))?.status !== 'fail') return undefined;
   let id = end;
   while (id > start && trace.kind(id) !== 'timer') id = trace.cause(id);
   let origin = id;
   while (origin > start) origin = trace.cause(origin);
-  // A refusal of an earlier try owes nothing to the fate of this one.
+  // If the refusal belongs to an earlier attempt, this attempt's messages did not cause it.
   return id > start && (origin === start || trace.kind(start) === 'invoke') ? id : undefined;
 }
 
-/** Spread it into a `Telling`. */
+/** Fields to spread into a `Telling`. */
 export interface Reason {
   readonly why: Words;
   readonly blames: readonly number[];
 }
 
 export interface Waiting {
-  /** The processes whose answers are missing. Without these or `isOwn`, the requests are those sent with the timer. */
+  /**
+   * The processes whose answers are missing. If this and `isOwn` are omitted, the requests are the messages sent when
+   * the timer was set.
+   */
   readonly peers?: readonly ProcessId[] | undefined;
-  /** By default, the event that set the timer. */
+  /** The start of the wait. By default, the event that set the timer. */
   readonly since?: EventId | undefined;
-  /** Tells the requests from the other messages that the process sends. */
+  /** Distinguishes the requests from the other messages that the process sends. */
   readonly isOwn?: ((send: EventId) => boolean) | undefined;
 }
 
-/** Why the messages of the event's process have got no answer by its timeout. */
+/** Why the process's requests were still unanswered when its timer fired. */
 export function whyUnanswered(at: Occasion, waiting: Waiting = {}): Reason | undefined {
   return asReason(at, unansweredAt({ trace: at.past, scenario: at.scenario }, at.event.id, waiting));
 }
 
-/** The same for any event of a trace. */
+/** Like `whyUnanswered`, for any event of a trace. */
 export function unansweredAt(run: RunSoFar, event: EventId, { peers, since, isOwn }: Waiting = {}): Holdup | undefined {
   const handler = handlerOf(run.trace, event);
   if (handler < 0) return undefined;
@@ -103,10 +106,10 @@ export function unansweredAt(run: RunSoFar, event: EventId, { peers, since, isOw
     (peers?.includes(endsOf(trace, send).to) ?? true) &&
     (isOwn?.(send) ?? (peers !== undefined || trace.at(send) === trace.at(first)));
   const exchange = exchangeOf(trace, first, isRequest);
-  return told(past, lane, setbacksOf(past, exchange, lane, true));
+  return describeSetbacks(past, lane, setbacksOf(past, exchange, lane, true));
 }
 
-/** Why the event's process has heard nothing from peers that send again and again. */
+/** Why the event's process has heard nothing from peers that send periodically. */
 export function whySilent(
   at: Occasion,
   peers: readonly ProcessId[],
@@ -115,10 +118,10 @@ export function whySilent(
   const past = { trace: at.past, scenario: at.scenario, now: at.event.at };
   const laneOf = (id: ProcessId) => past.trace.lanes.indexOf(id);
   const setbacks = peers.flatMap((peer) => silenceOf(past, laneOf(at.who), laneOf(peer)));
-  return asReason(at, told(past, laneOf(at.who), setbacks, true, noun));
+  return asReason(at, describeSetbacks(past, laneOf(at.who), setbacks, true, noun));
 }
 
-/** A timer that a fault has fired needs no other cause. */
+/** Returns undefined if a `trigger` fault fired the timer, because that needs no other explanation. */
 function asReason({ past, event }: Occasion, holdup: Holdup | undefined): Reason | undefined {
   const setter = past.cause(Math.max(0, handlerOf(past, event.id)));
   const isForced = setter >= 0 && past.kind(setter) === 'fault';
@@ -129,8 +132,8 @@ function pastOf({ trace, scenario }: RunSoFar, length: number, now = trace.at(le
   return { trace: trace.prefix(length), scenario, now };
 }
 
-/** One sentence for each kind of setback, and at most three. */
-function told(
+/** One sentence for each kind of setback, for at most three kinds. */
+function describeSetbacks(
   past: Past,
   waiter: number,
   setbacks: readonly Setback[],
@@ -152,7 +155,7 @@ function told(
 
 interface Wording {
   readonly isBrief: boolean;
-  /** The wait has not ended before the trace does. */
+  /** The wait is still going on at the end of the trace. */
   readonly isNow: boolean;
   readonly noun: strings.Noun | undefined;
 }

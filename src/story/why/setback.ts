@@ -1,4 +1,4 @@
-/** What has kept one message from its receiver, and which faults did that. */
+/** Finds what kept one message from its receiver, and which faults caused that. */
 import { memoize } from '../../core/base/memoize.ts';
 import type { Fault, TrueTime } from '../../core/model/scenario.ts';
 import { hitsOn } from '../../core/model/trace/fault-hits.ts';
@@ -35,7 +35,7 @@ export function changesOf(trace: Trace, lane: number, upTo: EventId = trace.leng
   return statusChanges(trace).filter((id) => trace.lane(id) === lane && id <= upTo);
 }
 
-/** `fate`: its arrival, else its loss, else its entry into a queue. One that has arrived may have been late. */
+/** `fate` is the message's arrival, else its loss, else its entry into a queue. A late arrival is also a setback. */
 export function setbackOf(past: Past, send: EventId, fate: EventId | undefined): Setback | undefined {
   const { trace, scenario, now } = past;
   const lane = trace.to(send);
@@ -44,7 +44,8 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   const end = fate === undefined || kind === 'queued' ? now : trace.at(fate);
   const found = (how: Setback['how'], blames: readonly number[]): Setback => ({ how, lane, send, blames });
   const isOn = (links: readonly number[]) => links.includes(trace.subject(send));
-  // A fault on a message can strike before the time of its line, when `tell` does not see that line yet.
+  // A message fault can hit before its line's time, when `tell` gets a scenario without that line. Assume that it
+  // matches.
   const hits = (hit: string) => hitsOn(trace, send).filter((index) => (scenario.faults[index]?.kind ?? hit) === hit);
   const degrades = (part: 'loss' | 'delay') =>
     inForce(past, sentAt, sentAt, (fault) => part in fault && isOn(linksDegradedBy(fault, trace.lanes)));
@@ -67,7 +68,7 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   }
   const [shortest, longest] = scenario.network.delay;
   const pause = last !== undefined && trace.kind(last) === 'resume' && trace.at(last) === end ? before : last;
-  // While delays have no bound, the trace does not show whether the message has got to the paused process.
+  // While delays are unbounded, the trace does not show whether the message has reached the paused process.
   const isThere = end - sentAt >= shortest && (fate !== undefined || sentAt >= unboundedUntil(scenario.model));
   if (pause !== undefined && trace.kind(pause) === 'pause' && isThere)
     return found('paused', faultsBehind(past, pause, end - 1));
@@ -77,7 +78,7 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   return delays.length > 0 ? found('delayed', delays) : undefined;
 }
 
-/** For a `crash` or `pause` event. */
+/** The setback for a `crash` or `pause` event. */
 export function stopOf(past: Past, stop: EventId, send?: EventId): Setback {
   const { trace } = past;
   const how = trace.kind(stop) === 'crash' ? 'crashed' : 'halted';
@@ -90,7 +91,10 @@ export function isFromLiar(past: Past, send: EventId): boolean {
   return inForce(past, trace.at(send), trace.at(send), isLie).length > 0;
 }
 
-/** Where faults overlap, a later one can keep the process stopped. */
+/**
+ * The fault that keeps the process stopped at `at`. With overlapping faults, it may be later than the one that stopped
+ * it.
+ */
 function faultsBehind(past: Past, stop: EventId, at: TrueTime): readonly number[] {
   const { trace } = past;
   const isHolder = (fault: Fault) =>

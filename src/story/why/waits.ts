@@ -1,19 +1,22 @@
-/** Follows the messages of a wait to where they got stuck. */
+/** Follows the messages that a process is waiting on, to find where they got stuck. */
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { handlerOf, sendsOf } from '../find-messages.ts';
 import { changesOf, isFromLiar, type Past, type Setback, setbackOf, stopOf } from './setback.ts';
 
-/** The messages that some first ones have led to, in the order of sending, with the fate of each. */
+/**
+ * Some initial messages and all those they caused, in send order. Maps each send to its arrival, loss or queueing
+ * event.
+ */
 export type Exchange = ReadonlyMap<EventId, EventId | undefined>;
 
-/** A longer wait, in events, gets no reason. Nor does one with more messages. */
+/** A wait with more events or more messages than these limits is not explained. */
 const MAX_READ = 20_000;
 const MAX_MESSAGES = 500;
-/** This many messages show how often a process sends. */
-const RHYTHM = 8;
+/** The number of recent messages used to estimate how often a process sends. */
+const INTERVAL_SAMPLES = 8;
 
-/** A later message of the same type on the same link takes the place of one that has not arrived. */
+/** The arrival of a later message of the same type on the same link also counts for earlier ones that never arrived. */
 export function exchangeOf(trace: Trace, first: EventId, isFirst: (send: EventId) => boolean): Exchange {
   const fates = new Map<EventId, EventId | undefined>();
   const missing = new Map<string, readonly EventId[]>();
@@ -41,7 +44,10 @@ export function exchangeOf(trace: Trace, first: EventId, isFirst: (send: EventId
   return fates.size > MAX_MESSAGES ? new Map() : fates;
 }
 
-/** A server may answer its client only after some time. Other timers, such as those of heartbeats, lead nowhere. */
+/**
+ * The handler that caused a send. A delayed answer to a client is traced back through its timer. Other timers, such as
+ * heartbeats, are not followed.
+ */
 function arrivalBehind(trace: Trace, send: EventId): EventId {
   const handler = handlerOf(trace, send);
   const isPutOff = handler >= 0 && trace.kind(handler) === 'timer' && trace.to(send) >= trace.serverCount;
@@ -49,59 +55,65 @@ function arrivalBehind(trace: Trace, send: EventId): EventId {
 }
 
 /**
- * What keeps the waiting process from going on. Until its time is up, nothing does while a message is on its way:
- * that one may be enough.
+ * The setbacks that block the waiting process. Before its timeout (`isOver`), there are none while a needed message is
+ * still in flight, because that message may be enough.
  */
 export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOver: boolean): readonly Setback[] {
   const { trace } = past;
   const byArrival = new Map([...exchange].map(([send, fate]) => [fate, send]));
-  const wayTo = (send: EventId | undefined): readonly EventId[] =>
-    send === undefined ? [] : [send, ...wayTo(byArrival.get(arrivalBehind(trace, send)))];
+  const chainTo = (send: EventId | undefined): readonly EventId[] =>
+    send === undefined ? [] : [send, ...chainTo(byArrival.get(arrivalBehind(trace, send)))];
   const sentBy = Map.groupBy(exchange.keys(), (send) => trace.from(send));
-  /** Its sender has gone on without an answer to it. */
-  const isPassed = (send: EventId) =>
+  /** Whether the message's sender has moved on without an answer to it. */
+  const hasSenderMovedOn = (send: EventId) =>
     sentBy.get(trace.from(send))?.some((other) => {
       const isLater = handlerOf(trace, other) > send && byArrival.has(handlerOf(trace, other));
       const isAnswer = trace.to(other) === waiter && handlerOf(trace, other) >= handlerOf(trace, send);
       return trace.word(other) !== trace.word(send) && (isLater || isAnswer);
     });
-  /** No sender on the way to it has gone on. Only the waiting process can do without its own answer. */
+  /**
+   * Whether the message still matters: no sender in its causal chain has moved on. For an answer to the waiting
+   * process, only that process counts.
+   */
   const isNeeded = (send: EventId) => {
-    const way = wayTo(send);
+    const way = chainTo(send);
     const latest = way.filter((one) => way.find((other) => trace.from(other) === trace.from(one)) === one);
-    // A single message that has arrived was not done without.
+    // Of the earlier messages, check only parts of a broadcast. A single message that arrived was clearly needed.
     const spare = latest.filter((one) => one === send || sendsOf(trace, one).length > 1);
-    return !spare.some((one) => (trace.to(send) !== waiter || trace.from(one) === waiter) && isPassed(one));
+    return !spare.some((one) => (trace.to(send) !== waiter || trace.from(one) === waiter) && hasSenderMovedOn(one));
   };
   const setbacks: Setback[] = [];
   for (const [send, fate] of exchange) {
     if (fate !== undefined && isArrival(trace, fate)) {
       const server = trace.to(send);
       const changes = changesOf(trace, server).filter((id) => id > fate);
-      // After a pause, the process goes on.
+      // A pause counts only if the process has not resumed.
       const stop = changes.find((id) => trace.kind(id) === 'crash' || (isStop(trace, id) && id === changes.at(-1)));
       const holdsIt = server !== waiter && server < trace.serverCount && !sentBy.get(server)?.some((id) => id > fate);
-      // Without a step, it may have ignored the message.
+      // If the arrival caused no event, the server may simply have ignored the message.
       const hasTakenIt = fate + 1 < trace.length && trace.cause(fate + 1) === fate;
-      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostSequel(trace, fate, waiter))
+      if (stop !== undefined && holdsIt && hasTakenIt && isNeeded(send) && !hasLostFollowUp(trace, fate, waiter))
         setbacks.push(stopOf(past, stop, send));
     } else if (
       isNeeded(send) &&
-      (trace.to(send) === waiter || !isCopyOfAnswer(trace, exchange, send, wayTo(send)[1]))
+      (trace.to(send) === waiter || !isCopyOfAnswer(trace, exchange, send, chainTo(send)[1]))
     ) {
       const own = isOver && isTooLateAnyway(past, send, fate) ? undefined : setbackOf(past, send, fate);
       if (own === undefined && !isOver) return [];
-      const late = own ?? lateness(past, wayTo(send).slice(1), exchange);
+      const late = own ?? lateness(past, chainTo(send).slice(1), exchange);
       if (late !== undefined) setbacks.push(late);
     }
   }
-  // A liar may have sent messages that lead nowhere, or have left out those that would.
-  const isHonest = ({ send }: Setback) => !wayTo(send).some((one) => isFromLiar(past, one));
-  return setbacks.filter(isHonest).map((one) => asStop(past, one, exchange, wayTo));
+  // Ignore setbacks caused via a corrupt process. It may have sent useless messages, or withheld the useful ones.
+  const isHonest = ({ send }: Setback) => !chainTo(send).some((one) => isFromLiar(past, one));
+  return setbacks.filter(isHonest).map((one) => blamedOnCrash(past, one, exchange, chainTo));
 }
 
-/** The server has lost a message outside the exchange: one to the client, or one of a timer that the arrival set. */
-function hasLostSequel(trace: Trace, arrival: EventId, waiter: number): boolean {
+/**
+ * Whether a later message from the server, outside the exchange, was lost: one to the waiting client, or one sent from
+ * a timer that this arrival set.
+ */
+function hasLostFollowUp(trace: Trace, arrival: EventId, waiter: number): boolean {
   for (let id = trace.next('lost', arrival); id < trace.length; id = trace.next('lost', id + 1)) {
     const send = trace.cause(id);
     if (send < arrival || trace.from(send) !== trace.to(arrival)) continue;
@@ -112,7 +124,10 @@ function hasLostSequel(trace: Trace, arrival: EventId, waiter: number): boolean 
   return false;
 }
 
-/** Another part of its broadcast has gone back to the server whose single message led to it, and got no reply. */
+/**
+ * Whether `send` is only a copy of an answer. That is so if a server's single `request` caused a broadcast, and another
+ * message of that broadcast reached that server, which did not reply.
+ */
 function isCopyOfAnswer(trace: Trace, exchange: Exchange, send: EventId, request: EventId | undefined): boolean {
   if (request === undefined || trace.from(request) >= trace.serverCount) return false;
   if (sendsOf(trace, request).length > 1) return false;
@@ -125,15 +140,16 @@ function isCopyOfAnswer(trace: Trace, exchange: Exchange, send: EventId, request
 }
 
 /**
- * A crash of a server that had the request is the cause if it comes before the loss of a message to that server.
- * So it is after the loss of a part of its broadcast, since the rest may have been enough.
+ * Replaces a setback with the crash of a server that had received the request, in two cases. Either the receiver
+ * crashed before the message was lost. Or the sender crashed, and the rest of its broadcast had arrived and may have
+ * been enough.
  */
-function asStop(past: Past, setback: Setback, exchange: Exchange, wayTo: (send?: EventId) => readonly EventId[]) {
+function blamedOnCrash(past: Past, setback: Setback, exchange: Exchange, chainTo: (send?: EventId) => readonly EventId[]) {
   const { trace } = past;
   const { send } = setback;
   if (send === undefined) return setback;
   const crashOf = (server: number, upTo?: EventId) => {
-    const request = wayTo(send).findLast((one) => trace.to(one) === server);
+    const request = chainTo(send).findLast((one) => trace.to(one) === server);
     const arrival = exchange.get(request ?? -1);
     if (arrival === undefined || !isArrival(trace, arrival)) return undefined;
     const crash = changesOf(trace, server, upTo).find((id) => id > arrival && trace.kind(id) === 'crash');
@@ -145,13 +161,15 @@ function asStop(past: Past, setback: Setback, exchange: Exchange, wayTo: (send?:
   return crashOf(setback.lane, exchange.get(send)) ?? (isPart ? crashOf(trace.from(send)) : undefined) ?? setback;
 }
 
-/** A datagram is lost halfway. It is no cause of a timeout that it would not have come in time for. */
+/**
+ * Whether a lost datagram would have arrived after the timeout anyway. A loss is recorded halfway through the flight.
+ */
 function isTooLateAnyway({ trace, now }: Past, send: EventId, fate: EventId | undefined): boolean {
   if (fate === undefined || trace.streams || trace.kind(trace.length - 1) !== 'timer') return false;
   return ['cut', 'dropped', 'loss'].includes(trace.word(fate)) && 2 * trace.at(fate) - trace.at(send) > now;
 }
 
-/** The first of these messages that has arrived late. */
+/** The setback of the earliest of these messages that arrived late. */
 function lateness(past: Past, sends: readonly EventId[], exchange: Exchange): Setback | undefined {
   const isOwn = (send: EventId) => past.trace.cause(exchange.get(send) ?? send) === send;
   return sends
@@ -160,7 +178,7 @@ function lateness(past: Past, sends: readonly EventId[], exchange: Exchange): Se
     .find(Boolean);
 }
 
-/** Why `waiter` hears nothing from `peer`, although that one has been sending again and again. */
+/** Why `waiter` hears nothing from `peer`, which has been sending periodically. */
 export function silenceOf(past: Past, waiter: number, peer: number): readonly Setback[] {
   const { trace, now, scenario } = past;
   const link = peer * trace.lanes.length + waiter;
@@ -169,10 +187,10 @@ export function silenceOf(past: Past, waiter: number, peer: number): readonly Se
   const first = Math.max(heard + 1, restart);
   const exchange = exchangeOf(trace, first, (send) => trace.subject(send) === link);
   const setbacks = [...exchange].flatMap(([send, fate]) => setbackOf(past, send, fate) ?? []);
-  const sends = latestOn(trace, peer, 'send', link, RHYTHM);
+  const sends = latestOn(trace, peer, 'send', link, INTERVAL_SAMPLES);
   const stop = changesOf(trace, peer).find((id) => id > (sends[0] ?? -1));
   const isBack = changesOf(trace, peer, first).at(-1) !== stop && changesOf(trace, peer, first).includes(stop ?? -1);
-  // Behind a cut link, the next message would have been lost like the last.
+  // If the link is cut, the peer's stop is not the cause: its next message would have been lost too.
   if (stop === undefined || !isStop(trace, stop) || isBack || setbacks.at(-1)?.how === 'cut') return setbacks;
   const times = sends.map((send) => trace.at(send));
   const gaps = times.slice(1).map((time, index) => (times[index] ?? time) - time);

@@ -1,4 +1,7 @@
-/** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
+/**
+ * One sentence on why a run does or does not tolerate its added faults. It reads two finished runs and simulates no
+ * others.
+ */
 import { Said, type Words } from '#say';
 import * as strings from '#strings/why.ts';
 import { isSame } from '../../core/base/is-same.ts';
@@ -15,16 +18,19 @@ import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
 import { hitsLeader, tellEnough, tellShortage } from './needs.ts';
 import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';
 
-/** Plain words say why the fault is tolerated. */
+/** A bare text, without a `Reason` around it, means that the fault is tolerated. */
 type Why = Words | Reason | false | undefined;
 
 const OUTAGES: readonly FaultKind[] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
-/** With one of these, a process that is up and in reach may still be of no use. */
+/**
+ * With one of these faults, counting the processes that are up and reachable does not show whether there are enough.
+ */
 const UNCOUNTABLE: readonly FaultKind[] = ['wipe', 'corrupt', 'hold'];
 
 /**
- * `faults` are the indices of the faults that `before` lacks. A passing outage can have a reason of each kind, for the
- * wait and for its end: `isTolerated` asks for one kind. `isWorse`: something has got worse, if only a little.
+ * `faults` are the indices of the faults that `before` does not have. A temporary outage can have both a harmful reason
+ * (the wait) and a tolerated one (its end); `isTolerated` selects which. `isWorse` means that something got worse, even
+ * slightly.
  */
 export function whyOf(
   run: Simulation,
@@ -42,7 +48,7 @@ export function whyOf(
   return undefined;
 }
 
-/** The best first. */
+/** Yields candidate reasons, the best first. */
 function* reasonsFor(run: Simulation, before: Simulation, added: readonly number[]): Generator<Why> {
   const { scenario, trace, protocol, verdicts } = run;
   const applied = new Set(eventsOfKind(trace, 'fault').map((id) => trace.subject(id)));
@@ -59,7 +65,7 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   const sends = indices.flatMap((index) => sendsHitBy(trace, index));
   const enough = () => ifHarmless(tellEnough(periods, needs));
   if (faults.length === 1) yield ownReason(run, indices[0] ?? 0);
-  // A shortage explains a wait, but no wrong result.
+  // A shortage of processes explains a wait, but not a safety violation.
   const isSafe = verdicts.every((one) => one.type !== 'safety' || one.holds !== false);
   if (isSafe) yield harmful(tellShortage(run, periods, needs));
   if (faults.length > 1) {
@@ -119,7 +125,7 @@ function ifHarmless(text: Words | undefined): Why {
   return text && { text, isTolerated: true, isOnlyIfHarmless: true };
 }
 
-/** undefined: the protocol has none, or it does not hold under the run's rules. */
+/** The protocol's tolerance. Undefined if it has none, or if the run's changed rules or flaws invalidate it. */
 function toleranceOf({ scenario, protocol: { tolerance } }: Simulation): Tolerance | undefined {
   return !scenario.rules && scenario.flaws.every((id) => tolerance?.despite?.includes(id)) ? tolerance : undefined;
 }
@@ -128,7 +134,7 @@ function finished(run: Simulation): FinishedRun {
   return { scenario: run.scenario, trace: run.trace, world: passingWorld(run, run.reached) };
 }
 
-/** Those that the fault is aimed at, or that a crash or a cut destroys. */
+/** The messages that the fault targets, or that are lost to its crash or cut. */
 function messagesHit({ trace }: Simulation, fault: Fault, aimedAt: readonly EventId[]): readonly EventId[] {
   const lost = OUTAGES.includes(fault.kind) ? eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)) : [];
   return [...aimedAt, ...lost.map((id) => trace.cause(id))];

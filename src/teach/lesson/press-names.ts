@@ -1,19 +1,19 @@
-/** The names by which a lesson speaks of a process or a link that is to be pressed. */
+/** Resolves the names that a lesson uses for a process or a link that the student should click. */
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { KEYWORDS } from '../../core/scenario/query/query-words.ts';
 import { displayName } from '../../core/sim/display-name.ts';
 import { respelled } from '../../core/sim/selection/read-names.ts';
 import { type NamedRun, nameOf } from '../../story/names.ts';
 
-/** Tells `Database 2` from a query, such as `process of first crash`. */
+/** Distinguishes a name, such as `Database 2`, from a query, such as `process of first crash`. */
 export function isName(answer: string): boolean {
   const words = answer.toLowerCase().trim().split(/\s+/);
   return words.length === 1 || !words.some((word) => KEYWORDS.has(word));
 }
 
 /**
- * The press that `name` means: a process's id, or a link as `S1-C1`, in the order of the lanes.
- * undefined: the run has none of that name.
+ * What `name` refers to: a process id, or a link such as `S1-C1` with its ends in lane order. Undefined if nothing in
+ * the run has that name.
  */
 export function pressNamed(pick: 'process' | 'link', name: string, run: NamedRun): string | undefined {
   const text = name.trim().replace(/^"(.*)"$/, '$1');
@@ -34,7 +34,7 @@ export function shownPress(press: string, run: NamedRun): string {
     .join('–');
 }
 
-/** Ids come first, because a process may be named like the id of another. English names hold in every language. */
+/** Ids are tried first, because one process's name may be another's id. English names work in every language. */
 function processNamed(name: string, run: NamedRun): ProcessId | undefined {
   const { protocol, scenario } = run;
   const ids = lanesOf(run);

@@ -13,15 +13,15 @@ import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 
 export interface Puzzle {
-  /** Before the first move: a hold at time 0, behind which all operations wait. */
+  /** The scenario before the first move. It has a hold at time 0, so all operations wait. */
   readonly start: Scenario;
   readonly protocol: ProtocolDefinition;
-  /** Id of the claim. A goal is reached by breaking the claim that it never is. */
+  /** The id of the claim to break. A goal is represented as the claim "the goal is never reached". */
   readonly breaks: string;
   readonly budget: Budget;
 }
 
-/** Moves that `scenario` has already are no part of the puzzle. */
+/** Moves that are already in `scenario` are not part of the puzzle. */
 export function puzzleOf(
   { scenario, protocol }: { readonly scenario: Scenario; readonly protocol: ProtocolDefinition },
   { breaks = GOAL, ...budget }: Budget & { readonly breaks?: string },

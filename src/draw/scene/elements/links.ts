@@ -38,23 +38,25 @@ export interface DrawnLink {
   /** An edge of the scene's graph. It is drawn wide, and its messages run beside it. */
   readonly isEdge?: boolean;
   readonly shapes: readonly Shape[];
-  /** What the page draws only under the pointer. */
+  /** Shapes that the page draws only on hover. */
   readonly hidden?: readonly Shape[];
   readonly label: readonly Shape[];
 }
 
 export type Link = Omit<DrawnLink, 'isSeen'>;
 
-/** The bar across a link that is cut one way, with a chevron before it for the direction. */
+/**
+ * The marker of a one-way cut: a bar across the link, at `share` of its length, and a chevron that shows the direction.
+ */
 const CROSS = { arm: 8, width: 16, height: 16, share: 0.7 };
-/** With more faulty links, one-way cuts share one label. */
+/** If more links than this are faulty, only one of the one-way cuts gets a label. */
 const MAX_LABELS = 2;
-/** The farthest that a label stands from its cross. */
-const NEAR_CROSS = 24;
+/** The maximum distance between a label and its cross, px. */
+const MAX_LABEL_DISTANCE = 24;
 export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
 const FAULTY_LINK = { stroke: 'fault', strokeWidth: 5, opacity: 0.25 } as const;
 const BAR = { stroke: 'fault', strokeWidth: 3 } as const;
-/** The share of a cut link that is left at each end. */
+/** The fraction of a cut link that is still drawn at each end. */
 const STUB = 0.33;
 
 interface LinkOptions {
@@ -73,7 +75,7 @@ interface FaultOptions extends LinkOptions {
 export function drawLinks({ run, world, focus }: SceneInput, options: LinkOptions): readonly Link[] {
   const { scenario } = run;
   const { board } = options;
-  const parted = partitionedLinks(scenario, world.at);
+  const partitioned = partitionedLinks(scenario, world.at);
   const isolations = scenario.faults.filter((one) => one.kind === 'isolate').filter((one) => isInForce(one, world.at));
   const wall = walledAt(scenario.faults, world.at);
   const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
@@ -82,11 +84,12 @@ export function drawLinks({ run, world, focus }: SceneInput, options: LinkOption
   return [...board.routes.values()].map((route) => {
     const link = linkAlong(route, run, board);
     const { from, to, track } = link;
-    if (parted.has(`${from}-${to}`)) {
-      // The ring around a process that is cut off is enough beside arrows, and for a link that is never drawn.
+    if (partitioned.has(`${from}-${to}`)) {
+      // An isolated process has a ring around it. Its cut links are not drawn as well if there are arrows in the
+      // picture, or if the link is not drawn when healthy either.
       const isRinged = isolations.some((one) => separates(one, from, to));
-      const isSpare = focus.length > 0 || plainLink(route, track, board).length === 0;
-      const isWalled = separates(wall, from, to) || (isRinged && isSpare);
+      const isRingEnough = focus.length > 0 || plainLink(route, track, board).length === 0;
+      const isWalled = separates(wall, from, to) || (isRinged && isRingEnough);
       return { ...link, fault: strings.cut, shapes: isWalled ? [] : drawFaultyLine(track, strings.cut) };
     }
     const states = changed.get(pairKey(from, to));
@@ -99,7 +102,7 @@ export function drawLinks({ run, world, focus }: SceneInput, options: LinkOption
   });
 }
 
-/** Adds the links that are cut or degraded, and that no arrow of the focus runs along. A wall leaves no links. */
+/** Adds the cut or degraded links to `occupied`. Skips links that a focus arrow runs along or that a wall separates. */
 export function withFaultyLinks(occupied: Occupied, { run, world, focus }: SceneInput, board: Board): Occupied {
   if (focus.length === 0 || !run.scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade'))
     return occupied;
@@ -138,14 +141,17 @@ function drawFaultyLink(link: Link, options: FaultOptions): Link {
   };
 }
 
-/** The line that a label belongs to, its cross, and the arrows that the label must not seem to belong to. */
+/** What a label is placed against: its line, its cross if any, and the other arrows that it must stay away from. */
 interface LabelTarget {
   readonly way: Track;
   readonly cross?: Point | undefined;
   readonly others: readonly DrawnFocus[];
 }
 
-/** A one-way cut shows its direction, unless a lost message does. */
+/**
+ * The shapes of a faulty link, and the target for its label. A one-way cut gets a direction marker, unless a lost
+ * message on the link already shows the direction.
+ */
 function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): LabelTarget & Pick<Link, 'shapes'> {
   const { from, to, track, fault } = link;
   const shapes = drawFaultyLine(track, fault);
@@ -172,7 +178,10 @@ export function directed({ from, track }: Link, oneWay: LinkState): Track {
   return oneWay.from === from ? track : trackThrough(track.points.toReversed());
 }
 
-/** A tinted band, since dashes and thin lines are messages. A cut breaks it. One way, it has a bar behind a chevron. */
+/**
+ * Draws a faulty link as a tinted band, because dashes and thin lines mean messages. A cut leaves a gap in the band. A
+ * one-way cut adds a chevron and a bar instead.
+ */
 export function drawFaultyLine(way: Track, fault: string): readonly Shape[] {
   const at = (share: number, side: number) => {
     const { x, y } = pointOn(way, share);
@@ -197,13 +206,13 @@ function labelPlaces(size: Size, { way, cross, others }: LabelTarget): readonly 
     others.every(({ points }) => distanceToTrack(at, trackThrough(points)) > distanceToTrack(at, way));
   const atCross = cross ? [0, 8].flatMap((gap) => placesAround(padded(boxAt(cross, CROSS), gap), size)) : [];
   return [...atCross, ...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
-    .filter((box) => gapOf(box) < NEAR_CROSS && isOwn(centreOf(box)))
+    .filter((box) => gapOf(box) < MAX_LABEL_DISTANCE && isOwn(centreOf(box)))
     .sort((a, b) => gapOf(a) - gapOf(b));
 }
 
 /**
- * Shifts a link sideways until its bar is clear of the arrows, which may pass in the other direction. It must not
- * come so near to an arrow's label that the label seems to be its own.
+ * Shifts a link sideways until its bar is clear of the arrows, which may pass in the other direction. It avoids
+ * positions where an arrow's label would seem to belong to the link.
  */
 function besideArrows(points: readonly Point[], occupied: Occupied, focus: readonly DrawnFocus[]): Track {
   const track = trackThrough(points);
@@ -225,7 +234,10 @@ export function onlyCut(states: readonly LinkState[]): LinkState | undefined {
   return cut.length === 1 ? cut[0] : undefined;
 }
 
-/** A link is drawn for the whole run or never: not if it takes a detour around cards, or leads to an idle process. */
+/**
+ * Draws a healthy link, unless it leads to an idle process or, outside a crowd, detours around cards. The choice is the
+ * same for the whole run.
+ */
 function plainLink({ waypoints, a, b }: Route, { points }: Track, { routes, needs }: Board): readonly Shape[] {
   const isIdle = [a, b].some((id) => needs.cards.get(id)?.isRelevant === false);
   return isIdle || (waypoints.length > 2 && needs.scene.crowd === undefined)

@@ -16,14 +16,17 @@ import { isClear, type Occupied } from './labels.ts';
 
 export interface DrawnFlight {
   readonly message: Message;
-  /** A small grey dot: a routine message, or one that a prepared slide is not about. */
+  /** Drawn as a small grey dot: a routine message, or one that a prepared slide does not mention. */
   readonly isFaint?: boolean;
   readonly track: Track;
-  /** Where on its track a held message stands, from 0 to 1. */
+  /** The position of a held message along its track, from 0 to 1. */
   readonly share?: number;
   /** Undefined if the message is drawn as a dot. */
   readonly pill?: Size;
-  /** The track as a faint line, unless it is routine or rides on another arrow. `arrowAt` draws the part travelled. */
+  /**
+   * The track as a faint line. Empty for a faint dot, or one that moves along a focus arrow. `arrowAt` draws the part
+   * travelled.
+   */
   readonly arrow: readonly Shape[];
   /** Centred on the origin; translate them by `positionOf`. */
   readonly shapes: readonly Shape[];
@@ -38,7 +41,7 @@ const MAX_PILLS = 16;
 /** The gap between a pill and a card that keeps the arrowhead visible. */
 const CARD_MARGIN = 9;
 const SHARES = Array.from({ length: 25 }, (_, index) => index / 24);
-/** A held message stands a little nearer to its receiver. */
+/** The preferred position of a held message along its track: slightly past the middle. */
 const HELD_SHARE = 0.58;
 const COST = { besideTrack: 2, nearCard: 0.5, coversTrack: 0.6 };
 
@@ -59,7 +62,10 @@ export function arrowAt(flight: DrawnFlight, at: TrueTime, reducedMotion = false
   return drawArrow(way, 'epoch-0', { strokeWidth: ARROW_WIDTH, dash: '5 4' });
 }
 
-/** `wayOf` returns a path from edge to edge. A message that an arrow of `focus` counts moves along that arrow. */
+/**
+ * `wayOf` returns a path from card edge to card edge. A message that is counted in the label of a `focus` arrow moves
+ * along that arrow instead.
+ */
 export function drawFlights(
   input: SceneInput,
   focus: readonly DrawnFocus[],
@@ -97,7 +103,10 @@ function carrierOf({ from, to }: Message, focus: readonly DrawnFocus[]): DrawnFo
   return focus.find((one) => one.isUntold && one.from === from && one.to === to);
 }
 
-/** At a moment, a file has no routine messages. A lesson's question and the file of a prepared slide have only held ones. */
+/**
+ * The messages to draw as dots or pills. When paused on a moment, an exported file omits routine messages. A lesson's
+ * question and an exported prepared slide show only held messages.
+ */
 function messagesOf(input: SceneInput): readonly Message[] {
   const { run, world, content, upcoming = [], isInteractive, hidesNotes } = input;
   const isLeftOut = ({ isRoutine, waitsAt }: Message) => {
@@ -111,7 +120,9 @@ function messagesOf(input: SceneInput): readonly Message[] {
     .sort((a, b) => a.send - b.send);
 }
 
-/** A held message is a button, so it takes any free place on its track, if need be with fewer words or as a dot. */
+/**
+ * A held message is a button, so it is always drawn. If its label fits nowhere, it gets a shorter one or becomes a dot.
+ */
 function drawHeld(
   { message, track }: Pick<DrawnFlight, 'message' | 'track'>,
   hasWords: boolean,
@@ -142,7 +153,7 @@ function drawHeld(
   };
 }
 
-/** On the track, and on a parallel at each side of a straight one. */
+/** Candidate positions: on the track and, if the track is straight, on a parallel line on each side. */
 function placesOf(own: Track, size: Size) {
   const [start = ORIGIN, end = ORIGIN, bend] = own.points;
   const isLevel = Math.abs(end.x - start.x) > Math.abs(end.y - start.y);

@@ -1,6 +1,6 @@
 /**
- * A partition as a wall: straight ones, or else one around its smaller side. Where neither fits, the sides get tints and
- * letters instead (`with-tags.ts`).
+ * Draws a partition as a wall: straight lines if possible, otherwise a box around one side. If neither fits, the sides
+ * get tints and letters instead (`with-tags.ts`).
  */
 
 import { pairs, range } from 'd3';
@@ -37,7 +37,7 @@ import { claimPlace, type Occupied } from './labels.ts';
 export interface WallBoard extends Pick<Board, 'boxes' | 'circle'> {
   /** The pairs of processes that exchange messages. */
   readonly routes: Pairs;
-  /** `parts`: a disc, and then its text block. */
+  /** In a crowd, `parts` holds the box of the disc and the box of its text block. */
   readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box; readonly parts?: readonly Box[] }>;
   /** The wall stays in this box. */
   readonly frame: Box;
@@ -55,25 +55,25 @@ interface Wall {
   readonly ungrouped: readonly ProcessId[];
 }
 
-/** The length of a wall's pieces. Those that would cover a process are left out. */
+/** The length of each piece of a wall. Pieces that would cover a process are not drawn. */
 const STEP = 7;
 /** How far beyond the cards a wall goes. */
 const OVERHANG = 26;
-/** From a side to the wall around it. */
-const AROUND = 14;
-/** A straight wall needs this much space between the sides, and is tried in so many directions. */
+/** The padding between a side's cards and the box that encloses them. */
+const ENCLOSURE_PADDING = 14;
+/** The minimum gap between the sides for a straight wall, and the number of directions to try. */
 const STRAIGHT = { gap: 8, directions: 48 };
 /** A wall is a hatched band, because a plain line in this colour is a lost message. */
 export const WALL = { stroke: 'fault', strokeWidth: 10 } as const;
 const HATCH = { stroke: 'fault', strokeWidth: 1.8, along: 2.5, across: 4 } as const;
 const RING = { stroke: 'fault', strokeWidth: 2.6 } as const;
-/** A fault is strong while the sentence tells it, and quieter from then on. */
+/** A fault is drawn strongly while the current sentence is about it, and more faintly afterwards. */
 const OPACITY = { told: { band: 0.22, line: 1 }, old: { band: 0.11, line: 0.5 } } as const;
 
 const wallsOf = memoize((_: WallBoard['cards']) => new Map<string, Wall | undefined>());
 
 interface DrawnWalls extends Pick<Picture, 'ground' | 'sides' | 'between'> {
-  /** The wall's name. Call it after the focus has its labels. */
+  /** Draws the wall's label. Call it after the labels of the focus arrows have been placed. */
   drawLabels(): readonly Shape[];
 }
 
@@ -84,7 +84,7 @@ export function drawWalls(input: SceneInput, board: WallBoard, occupied: Occupie
   if (groups.length === 0) return { ground, drawLabels: () => [] };
   const wall = wallOf(groups, board);
   if (wall === undefined) return { ground, sides: groups, drawLabels: () => [] };
-  // It has a gap at a text block, and at an ungrouped process, which can reach both sides.
+  // The wall has gaps at text blocks and at ungrouped processes, which can reach both sides.
   const isOpen = (point: Point) => occupied.cards.every((box) => distanceToBox(point, box) > 2);
   const pieces = wall.pieces.filter((ends) => ends.every(isOpen));
   occupied.walls.push(...wall.lines);
@@ -106,7 +106,9 @@ function drawRings({ run, world, about }: SceneInput, boxes: WallBoard['boxes'],
   });
 }
 
-/** At the first of the points that has room. It is filled while the sentence tells the partition. */
+/**
+ * Draws the label at the first point that has space. It is filled while the current sentence is about the partition.
+ */
 function drawWallName(input: SceneInput, points: readonly Point[], occupied: Occupied): readonly Shape[] {
   const places = points.map((point) => boxAt(point, faultLabelSize(strings.partition)));
   return drawFaultLabel(
@@ -163,11 +165,11 @@ function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall 
   const sides = groups.filter((ids) => boxesOf(ids).length > 0);
   const area = padded(boundsOf(boxesOf([...cards.keys()])), OVERHANG);
   const lines =
-    partingLines(
+    separatingLines(
       sides.map((ids) => boxesOf(ids)),
       area,
     ) ??
-    partingLines(
+    separatingLines(
       sides.map((ids) => boxesOf(ids, 1)),
       area,
     );
@@ -189,7 +191,10 @@ function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall 
   };
 }
 
-/** A box around one of two sides, if no other process is in its way. On a hash ring, the links do not run between cards. */
+/**
+ * A box around one of two sides, the smaller if possible, that touches no other process. Not used on a hash ring, where
+ * links run between dots instead of cards.
+ */
 function enclosure(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | undefined {
   const sides = groups.map((ids) => ids.filter((id) => cards.has(id))).filter((ids) => ids.length > 0);
   if (sides.length !== 2 || circle !== undefined) return undefined;
@@ -198,7 +203,7 @@ function enclosure(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | u
     .toSorted((a, b) => a.length - b.length)
     .map((ids) => ({
       ids,
-      around: cutTo(padded(frame, -HATCH.across), padded(boundsOf(ids.flatMap(boxesOf)), AROUND)),
+      around: cutTo(padded(frame, -HATCH.across), padded(boundsOf(ids.flatMap(boxesOf)), ENCLOSURE_PADDING)),
     }))
     .find(({ ids, around }) =>
       [...cards.keys()]
@@ -210,7 +215,7 @@ function enclosure(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | u
   return {
     lines: sidesOfBox(box),
     pieces: sidesOfBox(box),
-    // The name is higher than the gap between wall and cards.
+    // Place the label slightly outside the wall, because it is taller than the gap between the wall and the cards.
     points: sidesOfBox(padded(box, 3)).flatMap((ends) => [0.2, 0.5, 0.8].map((share) => between(...ends, share))),
     ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
   };
@@ -221,20 +226,20 @@ function sidesOfBox({ x, y, width, height }: Box): readonly Segment[] {
   return pairs([start, { x: x + width, y: y + height }, { x: x + width, y }, { x, y }, start]);
 }
 
-/** One side after the other is parted from the rest. A later line ends at the earlier ones. */
-function partingLines(sides: readonly (readonly Box[])[], area: Box): readonly Segment[] | undefined {
+/** Separates the sides from the rest one at a time. Each later line is clipped where it meets an earlier one. */
+function separatingLines(sides: readonly (readonly Box[])[], area: Box): readonly Segment[] | undefined {
   if (sides.length < 2) return [];
   for (const own of sides) {
     const rest = sides.filter((side) => side !== own);
-    const line = partingLine(own, rest.flat(), area);
-    const later = line && partingLines(rest, area);
-    if (line && later) return [line, ...later.flatMap((one) => partBeside(one, line, centreOf(boundsOf(own))))];
+    const line = separatingLine(own, rest.flat(), area);
+    const later = line && separatingLines(rest, area);
+    if (line && later) return [line, ...later.flatMap((one) => clippedAtLine(one, line, centreOf(boundsOf(own))))];
   }
   return undefined;
 }
 
-/** What is left of a segment on the other side of `line` than `away`. */
-function partBeside([start, end]: Segment, [a, b]: Segment, away: Point): readonly Segment[] {
+/** Clips a segment at the line through `a` and `b`, and keeps the part on the side opposite `away`. */
+function clippedAtLine([start, end]: Segment, [a, b]: Segment, away: Point): readonly Segment[] {
   const sideOf = ({ x, y }: Point) => (x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x);
   const [first = 0, last = 0] = [start, end].map((point) => sideOf(point) * Math.sign(sideOf(away)));
   if (first > 0 === last > 0) return first > 0 ? [] : [[start, end]];
@@ -242,7 +247,7 @@ function partBeside([start, end]: Segment, [a, b]: Segment, away: Point): readon
 }
 
 /** The straight line across the area that separates two sides most widely, if there is one. */
-function partingLine(own: readonly Box[], others: readonly Box[], area: Box): Segment | undefined {
+function separatingLine(own: readonly Box[], others: readonly Box[], area: Box): Segment | undefined {
   const middle = centreOf(area);
   const half = lengthOf(area.width, area.height);
   const lines = range(STRAIGHT.directions).map((index) => {

@@ -47,7 +47,7 @@ export interface CardContent {
   readonly queued?: number;
   /** Replaces the hue of its role on a disc or a log. */
   readonly color?: Hue;
-  /** How wrong a fault has made its clock. */
+  /** The clock error caused by a skew or drift fault, as text. */
   readonly clock?: string;
 }
 
@@ -74,7 +74,7 @@ export type NamedPosition = readonly [name: string, after: number];
 
 export const FAULT_WORDS = { crashed: strings.crashed, paused: strings.paused, cutOff: strings.cutOff };
 
-/** The role, or the fault. A process that is cut off goes on in its role, so it has both if they fit. */
+/** The role, or the fault if there is one. A process that is cut off keeps its role, so both are shown if they fit. */
 export function statusOf(
   { role, fault }: Pick<CardContent, 'role' | 'fault'>,
   fits: (words: string) => boolean,
@@ -102,7 +102,7 @@ export function contentOf(
   const wanted =
     sceneNamed(protocol, figure)?.(world, { scenario, trace: past, about, preparedFaults }) ??
     defaultScene(protocol, world, past);
-  // Moves by hand are made on cards and messages, which a plot does not have.
+  // A run with a hold is stepped by hand, by clicking cards and messages. A plot has neither, so use the main scene.
   const isByHand = wanted.plots !== undefined && scenario.faults.some(({ kind }) => kind === 'hold');
   const scene: Scene = isByHand
     ? {
@@ -162,7 +162,7 @@ function withRole(card: Card, { snapshot }: ProcessState, protocol: Run['protoco
   return { ...card, role: card.role ?? role?.title, tone: card.tone ?? role?.tone };
 }
 
-/** A skew as a length, and a drift as a rate. */
+/** Formats the clock's offset as a duration and its drift as a percentage. */
 function clockError({ id, clock }: ProcessState, { at }: World, { faults }: Scenario): string | undefined {
   const has = (kind: 'skew' | 'drift') => faults.some((one) => one.kind === kind && one.process === id && one.at <= at);
   if (!has('skew') && !has('drift')) return undefined;
@@ -210,7 +210,7 @@ export function hasChanged(old: RowContent, row: RowContent): boolean {
   return row.kind !== 'level' && held(old) !== held(row);
 }
 
-/** A chart writes its own words on messages. */
+/** Applies the scenario's `labels` setting to a chart, because a chart supplies its own message labels. */
 function withTypes(chart: XyChart, { scenario, trace }: Omit<Run, 'protocol'>): XyChart {
   const marks = chart.marks.map((one) =>
     one.send !== undefined && one.label

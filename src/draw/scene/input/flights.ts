@@ -27,7 +27,7 @@ export function unreadIn({ processes }: World): readonly Flight[] {
   );
 }
 
-/** More queues than this could not be told apart or clicked. */
+/** The maximum number of queues drawn. More could not be told apart or clicked. */
 const MAX_QUEUES = 100;
 
 /** Groups waiting messages by link and position, and returns the head of each queue. */

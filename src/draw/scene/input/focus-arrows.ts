@@ -13,19 +13,19 @@ import { areSeparated } from './partitions.ts';
 
 export interface FocusArrow extends Pick<FocusMessage, 'from' | 'to' | 'weight' | 'step' | 'tone' | 'mark'> {
   readonly words: string;
-  /** `crashed`: it reached a process that was down, or that refused it. `missing`: it is overdue. `silent`: it was never sent. */
+  /** `crashed`: the receiver was down or refused the message. `missing`: it is overdue. `silent`: it was never sent. */
   readonly fate: Message['fate'] | 'crashed' | 'missing' | 'silent';
   /** Undefined for a message that was never sent. */
   readonly message: Message | undefined;
-  /** How far a message on its way has come, from 0 to 1. Without it, the whole arrow is dashed. */
+  /** How far a message in flight has travelled, from 0 to 1. If absent, the whole arrow is dashed. */
   readonly progress?: number;
-  /** Its message ended before the playhead. */
+  /** The message arrived or was lost before the playhead. */
   readonly isPast?: boolean;
-  /** The sentence is not about it. It is drawn because it is on its way. */
+  /** The current sentence does not mention the message. It is drawn only because it is in flight. */
   readonly isUntold?: true;
-  /** It is sent before the picture is drawn again, and is hidden until then. */
+  /** The message will be sent before the next redraw. Its arrow is hidden until it is sent. */
   readonly isUpcoming?: boolean;
-  /** The number of messages that it stands for, if that is more than one. */
+  /** The number of messages that the arrow represents, if more than one. */
   readonly count?: number;
 }
 
@@ -58,7 +58,7 @@ export function focusArrows(
     const isAtCrashed = end !== undefined && message.fate === 'lost' && ['crashed', 'refused'].includes(past.word(end));
     const fate = isAtCrashed ? 'crashed' : isMissing && message.fate === 'under way' ? 'missing' : message.fate;
     const isCutAt = (at: number) => areSeparated(run.scenario.faults, arrow.from, arrow.to, at);
-    // Otherwise it would seem to get through the cut.
+    // A message that arrived before the link was cut is labelled as earlier, or it would seem to cross the cut.
     const isEarlier = hasArrived && isCutAt(moment?.at ?? 0) && !isCutAt(message.arrivesAt);
     const isUnread = fate === 'under way' && unread.some((one) => one.send === send);
     const worded = isEarlier ? strings.earlierMessage : isUnread ? strings.waitingMessage : String;

@@ -1,4 +1,6 @@
-/** The arrows of a sentence whose messages have ended. They are thin, and give way to what happens afterwards. */
+/**
+ * Handles a sentence's arrows whose messages are no longer in flight. They are drawn thin, and removed once outdated.
+ */
 
 import { group } from 'd3';
 import { isCut } from '../../../core/sim/define/obstacles.ts';
@@ -12,10 +14,10 @@ import { isNotable } from '../../../story/notable.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import type { FocusArrow } from './focus-arrows.ts';
 
-/** With more arrows than these, a crashed process looks busy. */
+/** The most arrows to keep at a crashed process. More would make it look active. */
 const MAX_AT_CRASHED = 4;
 
-/** Both directions of a link give way together, so that no reply is left without its request. */
+/** Removes outdated arrows. Both directions of a link are removed together, so no reply is left without its request. */
 export function withoutOutdated(
   arrows: readonly FocusArrow[],
   run: Simulation,
@@ -24,7 +26,7 @@ export function withoutOutdated(
 ): readonly FocusArrow[] {
   if (isReplaced(run, moment, world.at)) return renumbered(arrows.filter(isUnderWay));
   const gone =
-    world.at > moment.at ? overtakenLinks(arrows, run, moment, world) : forgottenLinks(arrows, run, moment, world);
+    world.at > moment.at ? outdatedLinks(arrows, run, moment, world) : linksOfCrashed(arrows, run, moment, world);
   const stays = ({ from, to, weight }: FocusArrow) =>
     !gone.has(pairKey(from, to)) && (weight !== 'sibling' || world.at === moment.at);
   return renumbered(arrows.filter((arrow) => isUnderWay(arrow) || stays(arrow))).map((arrow) => ({
@@ -42,8 +44,11 @@ function renumbered(arrows: readonly FocusArrow[]): readonly FocusArrow[] {
   return arrows.map((arrow) => (arrow.step ? { ...arrow, step: steps.indexOf(arrow.step) + 1 } : arrow));
 }
 
-/** At the moment itself: the links of a busy process that has crashed since, unless the sentence is about it or them. */
-function forgottenLinks(
+/**
+ * The links to clear at the moment itself: those of a crashed process with too many arrows, unless the sentence is
+ * about that process or those arrows.
+ */
+function linksOfCrashed(
   arrows: readonly FocusArrow[],
   run: Simulation,
   moment: Moment,
@@ -55,13 +60,16 @@ function forgottenLinks(
     ({ id, status }) => status === 'crashed' && !named.includes(id) && countAt(id) > MAX_AT_CRASHED,
   );
   const links = group(arrows, ({ from, to }) => pairKey(from, to));
-  const isSpare = ({ from, to, weight, fate, tone }: FocusArrow) =>
+  const isDispensable = ({ from, to, weight, fate, tone }: FocusArrow) =>
     weight !== 'key' && fate === 'arrived' && !tone && crashed.some(({ id }) => id === from || id === to);
-  return new Set([...links].flatMap(([key, onLink]) => (onLink.every(isSpare) ? key : [])));
+  return new Set([...links].flatMap(([key, onLink]) => (onLink.every(isDispensable) ? key : [])));
 }
 
-/** The links that a fault has touched, or a message has taken since the moment. The answer to one of the arrows does not count. */
-function overtakenLinks(
+/**
+ * The links to clear after the moment: those that a fault has hit or a newer message has used. A reply to one of the
+ * arrows does not count as a newer message.
+ */
+function outdatedLinks(
   arrows: readonly FocusArrow[],
   run: Simulation,
   moment: Moment,

@@ -26,9 +26,9 @@ export interface SceneInput {
   /** The moment whose sentence is shown. */
   readonly moment: Moment | undefined;
   readonly about: About;
-  /** Its messages, without those that have given way. A form also gets all others that travel (`withTravelling`). */
+  /** The arrows of the moment's messages, without outdated ones. `withTravelling` adds the other messages in flight. */
   readonly focus: readonly FocusArrow[];
-  /** Messages that are sent before the picture is drawn again. */
+  /** Messages that will be sent before the next redraw. */
   readonly upcoming?: readonly Flight[] | undefined;
   /** Draws only these processes and zooms in on them. Defaults to all. */
   readonly only?: readonly string[] | undefined;
@@ -37,11 +37,11 @@ export interface SceneInput {
   readonly hidesFuture?: boolean | undefined;
   /** The id of the rule that the reader has open. */
   readonly openRule?: string | undefined;
-  /** It is not one of a series, so its layout need not match that of other moments. */
+  /** The picture is not part of a series, so its layout need not match that of other moments. */
   readonly standsAlone?: boolean | undefined;
   /** A frame of a film between two moments. */
   readonly isFilmed?: boolean;
-  /** On the page, a process that plays no part still needs a place to be pressed. */
+  /** The picture is on the page, not in a file. Idle processes are then drawn too, so that they can be clicked. */
   readonly isInteractive?: boolean;
 }
 
@@ -63,8 +63,8 @@ export function sceneInputOf(
 
   const content = contentOf(simulation, world, figure);
   const focus = focusArrows(simulation, content.named, moment, world);
-  // Among phases, as on the timeline, each arrow stands at its own time.
-  const givesWay =
+  // In the phases form, as on the timeline, each arrow is drawn at its own time, so it never becomes outdated.
+  const dropsOutdated =
     moment !== undefined && !content.scene.phases && !isPreparedSlide({ run: simulation, moment, world });
   return {
     run: simulation,
@@ -75,7 +75,7 @@ export function sceneInputOf(
     about: aboutOf(simulation, moment),
     figure,
     only: visibleProcesses(simulation.trace, visibilityIn(moment)),
-    focus: givesWay ? withoutOutdated(focus, simulation, moment, world) : focus,
+    focus: dropsOutdated ? withoutOutdated(focus, simulation, moment, world) : focus,
   };
 }
 
@@ -99,7 +99,9 @@ export function isAtRest({ upcoming, moment, world }: Pick<SceneInput, 'upcoming
   return upcoming === undefined && moment?.at === world.at;
 }
 
-/** It rests on a moment of a gallery run, before any edit. There the author has chosen the arrows. */
+/**
+ * Whether the view is paused on a moment of a gallery run, before any edit. The run's author chose the arrows there.
+ */
 export function isPreparedSlide(input: Pick<SceneInput, 'run' | 'upcoming' | 'moment' | 'world'>): boolean {
   return isAtRest(input) && !input.world.isHeld && input.world.at < originOf(input.run).firstEditAt;
 }

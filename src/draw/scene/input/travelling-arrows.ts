@@ -1,4 +1,4 @@
-/** Adds an arrow for each message that is on its way, so that the narrator's choice hides none. */
+/** Adds arrows for the messages in flight that the current sentence does not mention. */
 
 import { group, sum } from 'd3';
 import * as strings from '#strings/scene.ts';
@@ -10,17 +10,17 @@ import { type FocusArrow, wordsOfArrow } from './focus-arrows.ts';
 import { messageUnderWay } from './messages.ts';
 import { areEndsShown, isAtRest, isPreparedSlide, type SceneInput } from './scene-input.ts';
 
-/** With more busy directions, labels could not be told apart, and the messages are drawn as dots. */
+/** If more directed links than this carry messages, dots replace the arrows, because the labels would be unreadable. */
 const MAX_ARROWS = 20;
-/** More messages on one arrow are counted instead of named. */
+/** If an arrow has more messages than this, its label gives their count instead of their names. */
 const MAX_NAMED = 2;
 
-/** Phases and charts draw every message at its own time, and a prepared slide has only dots for the others. */
+/** Adds no arrows to phases and charts, which draw all messages themselves, or to a prepared slide, which uses dots. */
 export function withTravelling(input: SceneInput): SceneInput {
   if (isPreparedSlide(input)) return input;
   const { world, content, hidesNotes } = input;
   const hasOwnArrows = !world.isHeld && (content.scene.phases ?? content.scene.plots) !== undefined;
-  // A lesson may ask for the very message that has just been sent.
+  // A lesson's question may ask which message has just been sent, so do not reveal it.
   const added = hasOwnArrows || (hidesNotes && isAtRest(input)) ? [] : untoldArrows(input);
   const focus = [...input.focus, ...added].map((arrow) =>
     arrow.fate === 'under way' && arrow.message ? { ...arrow, progress: progressAt(arrow.message, world.at) } : arrow,
@@ -28,7 +28,7 @@ export function withTravelling(input: SceneInput): SceneInput {
   return { ...input, focus };
 }
 
-/** One arrow for each direction of a link. It belongs to the oldest message, and its label tells all of them. */
+/** One arrow for each direction of a link. It follows the oldest message, and its label covers all of them. */
 function untoldArrows(input: SceneInput): readonly FocusArrow[] {
   const { run, world, content, moment, upcoming = [] } = input;
   const wanted = (flights: readonly Flight[]) =>
@@ -67,7 +67,9 @@ export function isRoutineFlight({ run }: SceneInput, { type, payload }: Flight):
   return run.protocol.isRoutine?.(type, payload) === true;
 }
 
-/** It has no arrow yet, and no author has hidden it. */
+/**
+ * Whether a message has no focus arrow yet and may be drawn: it joins two shown processes, and no author has hidden it.
+ */
 export function isUntold(input: SceneInput, flight: Flight): boolean {
   return (
     flight.from !== flight.to &&

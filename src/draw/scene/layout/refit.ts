@@ -15,7 +15,7 @@ import { exitPoint, freeRoute, isPassable } from './free-route.ts';
 import type { Places } from './places.ts';
 import { assignBoxes, grownBox, othersThan, type ProcessBoxes } from './process-boxes.ts';
 
-/** The boxes of a new card: for its name and a row, or for its name alone. */
+/** The sizes to try for an added card: with its name and one row, or with its name only. */
 const NEW_CARD = { width: 130, height: 57 };
 const NEW_NAME = { width: 76, height: 30 };
 
@@ -48,7 +48,7 @@ export function refit(base: CardArrangement, needs: SpaceNeeds, places: Places):
   return { ...fitted, reroute, routes: reroute([...pairs.values()]) };
 }
 
-/** With their notes. */
+/** Whether every card has space for all its rows and for its note. */
 export function showsAllRows({ cards, needs }: Arrangement): boolean {
   return [...needs.cards].every(([id, { rows, notes }]) => {
     const size = cards.get(id)?.size;
@@ -78,7 +78,9 @@ function grownCard(
   return { size, reserved: boxFor(size) ?? assigned };
 }
 
-/** Only a further row is worth growing upwards. A note can be a tag. */
+/**
+ * Whether a card may grow upwards. It may for an extra row, but not for a note, which can be shown as a tag instead.
+ */
 function mayRise({ rows, noteHeight }: CardSize, old: CardSize | undefined): boolean {
   return old !== undefined && rows.length > old.rows.length && noteHeight <= old.noteHeight;
 }
@@ -103,7 +105,7 @@ function refitRoutes(pairs: readonly PairNeeds[], { base, boxes, places }: Route
   return routes;
 }
 
-/** An end that a grown card covers moves to the card's edge. */
+/** If a card has grown over an end of the route, moves that end to the card's edge. */
 function trimmed(route: Route, boxes: ProcessBoxes): Route {
   const waypoints = route.waypoints.map((point, index, all) => {
     const assigned = boxes.get(index === 0 ? route.a : route.b);
@@ -114,7 +116,7 @@ function trimmed(route: Route, boxes: ProcessBoxes): Route {
   return { ...route, waypoints };
 }
 
-/** Positions on a hash ring are the algorithm's, so they come from the run itself. */
+/** The algorithm decides the positions on a hash ring, so they are taken from the run, not from the room. */
 function aroundCircle(
   circle: PlacedCircle,
   needs: SpaceNeeds,

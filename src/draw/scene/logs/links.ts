@@ -27,7 +27,7 @@ import { healedPairs, isAmong } from '../overlays/with-links.ts';
 import type { LogsLayout } from './layout.ts';
 import { areNeighbours, routeOf } from './routes.ts';
 
-/** The distance of a label that stands beside its link. */
+/** The gap between a link and a label placed beside it. */
 const LABEL_GAP = 12;
 
 interface LinkOptions {
@@ -82,7 +82,7 @@ function routedLinks(processes: readonly ProcessId[], { layout, needs }: LinkOpt
     });
 }
 
-/** Neighbours have a line. So do a card and a log, if some moment has `used` their link. */
+/** Draws a line between neighbours, and between a card and a log if any moment has a message on their link (`used`). */
 function drawHealthy(link: Link, layout: LogsLayout, used: ReadonlySet<string>): Link {
   const { from, to, track } = link;
   const joinsCardAndLog = layout.logs.includes(from) !== layout.logs.includes(to);
@@ -90,7 +90,10 @@ function drawHealthy(link: Link, layout: LogsLayout, used: ReadonlySet<string>):
   return isSeen ? { ...link, shapes: [line(track.points, HEALTHY_LINK)] } : link;
 }
 
-/** A wall says it all. So does the ring around a process that is cut off, if there are arrows to look at. */
+/**
+ * Whether to draw a partitioned link as a faulty band. It is not drawn if a wall already shows the partition, or if one
+ * end has an isolation ring and the picture has arrows.
+ */
 function isTinted(
   { from, to, track }: Link,
   { run, world, content, focus }: SceneInput,

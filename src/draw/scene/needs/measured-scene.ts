@@ -1,18 +1,20 @@
-/** What a run's scene needs on the page: a room that no edit changes, and the details of the run itself. */
+/** The space requirements of a scene on the page: the room, which edits do not change, and those of the current run. */
 
 import { formNameOf } from '../form-name.ts';
 import { mergeNeeds, NO_NEEDS, type SpaceNeeds } from './space-needs.ts';
 
 export interface MeasuredScene {
-  /** It gives the places. undefined: there is none, and `own` gives them. */
+  /** Determines the positions. If undefined, `own` determines them. */
   readonly room: SpaceNeeds | undefined;
-  /** Of the run itself. It only adds detail, so it may come later. */
+  /** The requirements of the current run. They only add detail, so they may be measured later. */
   readonly own: SpaceNeeds | undefined;
 }
 
-/** `own` on the places of `room`. Links that an edit has silenced stay. */
+/**
+ * Combines the run's own requirements with the positions of `room`. A link stays even if an edit removed its messages.
+ */
 export function inRoom(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeeds {
-  if (!suits(room, own)) return own;
+  if (!hasSameForm(room, own)) return own;
   const merged = mergeNeeds(room, own);
   const pairs = room.isGuess ? own.pairs : merged.pairs;
   return {
@@ -23,19 +25,22 @@ export function inRoom(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeed
   };
 }
 
-/** Only cards and discs have room for buttons where they stand. The other forms are laid out for them. */
+/**
+ * The requirements while the run is stepped by hand. Cards and discs have space for the buttons, so they keep the
+ * room's positions. Other forms get a new layout.
+ */
 export function byHand(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeeds {
   const keepsPlaces = ['cards', 'crowd'].includes(formNameOf(own.scene));
   return { ...inRoom(own, keepsPlaces ? room : undefined), focuses: [], isByHand: true };
 }
 
-/** Until the run is measured, its axes and its key are those of the room. */
+/** Until the run is measured, its axes and its legend are taken from the room. */
 export function expectedNeeds(now: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeeds {
-  if (!suits(room, now)) return now;
+  if (!hasSameForm(room, now)) return now;
   const { measures, keyIcons, groupDepth } = room;
   return mergeNeeds(now, { ...NO_NEEDS, measures, keyIcons, groupDepth });
 }
 
-function suits(room: SpaceNeeds | undefined, { scene }: SpaceNeeds): room is SpaceNeeds {
+function hasSameForm(room: SpaceNeeds | undefined, { scene }: SpaceNeeds): room is SpaceNeeds {
   return room !== undefined && formNameOf(room.scene) === formNameOf(scene);
 }

@@ -7,7 +7,10 @@ import type { FormOf } from '../picture.ts';
 import { needsFor } from './needs-for.ts';
 import { addPair, mergeNeeds, type PairNeeds, pairKey, type SpaceNeeds } from './space-needs.ts';
 
-/** A process that `measured` lacks gets the needs and the links of the last one of its kind. */
+/**
+ * A process that is not in `measured` copies the needs and links of its "twin": the last measured process whose id has
+ * the same letters.
+ */
 export function recastNeeds(formOf: FormOf, measured: SpaceNeeds, start: Content): SpaceNeeds {
   const ids = start.cards.map(({ id }) => id);
   const known = [...measured.cards.keys()].sort();
@@ -39,7 +42,7 @@ export function recastNeeds(formOf: FormOf, measured: SpaceNeeds, start: Content
   return { ...needs, pairs: new Map([...order, ...pairs]), keyIcons: measured.keyIcons, isGuess };
 }
 
-/** Two processes with the same twin have a link if that twin has one within its kind. */
+/** Two processes with the same twin get a link if that twin has a link to another process of its kind. */
 function pairOfTwins({ pairs }: SpaceNeeds, twin: ProcessId, other: ProcessId): PairNeeds | undefined {
   if (twin !== other) return undefined;
   return [...pairs.values()].find(({ a, b }) => (a === twin || b === twin) && lettersOf(a) === lettersOf(b));

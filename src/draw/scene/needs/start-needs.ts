@@ -1,4 +1,4 @@
-/** Estimates a scene's space requirements from its first state, where no room is kept for it. */
+/** Estimates a scene's space requirements from its first state, for scenes that have no stored room. */
 
 import type { Content } from '../input/content.ts';
 import type { LogsMeasures } from '../logs/measure.ts';
@@ -9,9 +9,9 @@ import { addPair, type CardNeeds, mergeNeeds, NO_NEEDS, type SpaceNeeds, withEqu
 
 /** How much wider than at the start a role or a row is expected to get, px. */
 const GROWTH = 14;
-/** The widths that a card keeps for a value, and a link for its words, px. */
+/** The widths reserved for a value on a card and for a label on a link, px. */
 const EXPECTED = { value: 70, words: 70 };
-/** The forms whose first state is empty are expected to grow to these measures. */
+/** The expected final sizes of logs and trees, which are empty in their first state. */
 const LOGS = { cellCount: 8, cellWidth: 50 } satisfies Partial<LogsMeasures>;
 const TREE = { columns: 6 } satisfies Partial<TreeMeasures>;
 
@@ -30,7 +30,9 @@ export function startNeeds(formOf: FormOf, start: Content): SpaceNeeds {
   return { ...mergeNeeds(needs, { ...NO_NEEDS, measures }), cards, pairs, isGuess: true };
 }
 
-/** A disc's text has free space around it, but a card's has none. */
+/**
+ * Adds the expected growth. A card's rows get extra width; a disc's rows need less, since they have space around them.
+ */
 function grown(card: CardNeeds, isCard: boolean): CardNeeds {
   return {
     ...card,

@@ -18,16 +18,16 @@ import { occupiedIn } from './with-reason.ts';
 
 interface Entry {
   readonly words: string;
-  /** `at` is where the words begin. */
-  /** It tells what the picture leaves out, so it may lie on a line. */
+  /** The entry reports something that the picture omits, so it may cover a line if no place is free. */
   readonly isNeeded?: true;
+  /** Draws the icon. `at` is where the entry's text begins. */
   readonly icon: (at: Point) => readonly Shape[];
 }
 
 const ICON = 32;
 /** The share of the frame's width that an entry may take. */
 const WIDEST = 0.6;
-/** While the run plays, the key tells of routine messages if one is among this many events. */
+/** During playback, the key explains routine messages if one was sent within this many of the latest events. */
 const RECENT_EVENTS = 100;
 
 const UNDER_WAY: Entry = {
@@ -52,7 +52,7 @@ export function withMessageKey(picture: Picture, input: SceneInput): Picture {
   if (entries.length === 0) return picture;
   const { frame, scale } = picture;
   const occupied = occupiedIn(picture, picture.ground, input.world.at);
-  // It grows less than the figure does.
+  // The key's text scales up less than the figure does.
   const font = { ...FONTS.label, size: FONTS.label.size / Math.sqrt(Math.max(1, scale)) };
   const height = font.size + 4;
   const shapes = entries.flatMap(({ words, icon, isNeeded }) => {
@@ -71,7 +71,7 @@ export function withMessageKey(picture: Picture, input: SceneInput): Picture {
   return { ...picture, ground: [...picture.ground, ...shapes] };
 }
 
-/** While the run plays, nothing is listed that would come and go with each message. */
+/** During playback, entries that would flicker on and off with each message are left out. */
 function entriesOf(picture: Picture, input: SceneInput): readonly Entry[] {
   const { focus, flights, timeAxes } = picture;
   const { world, content, upcoming } = input;
@@ -89,7 +89,9 @@ function entriesOf(picture: Picture, input: SceneInput): readonly Entry[] {
   ];
 }
 
-/** Phases have no lane for some processes, and no band for some messages. */
+/**
+ * An entry for messages in flight that are not drawn. The phases form, for example, omits some processes and messages.
+ */
 function undrawnEntry({ focus, flights, frame }: Picture, input: SceneInput): readonly Entry[] {
   const { run, world, content, hidesNotes } = input;
   const drawn = new Set([...focus, ...flights].map(({ message }) => message?.send));

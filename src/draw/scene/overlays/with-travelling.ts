@@ -1,11 +1,11 @@
-/** Draws a scene with an arrow for all that travels, unless that leaves no room for the words of the sentence. */
+/** Draws a scene with an arrow for every message in flight, as long as the sentence's own labels still fit. */
 
 import type { SceneInput } from '../input/scene-input.ts';
 import { withTravelling } from '../input/travelling-arrows.ts';
 import type { Draw, Picture } from '../picture.ts';
 import { isAmong } from './with-links.ts';
 
-/** On a link that is too crowded, the other messages become dots. */
+/** If one of the sentence's labels does not fit, the other messages on its link are drawn as dots instead. */
 export function drawWithTravelling(
   draw: Draw,
   told: SceneInput,

@@ -15,7 +15,7 @@ export interface Grid {
   readonly size: Size;
   /** The base font size, px. All other lengths scale with it. */
   readonly em: number;
-  /** The font size of the names. Like the lanes, it does not depend on the bands. */
+  /** The font size of the names. Like the lane positions, it does not depend on the bands. */
   readonly nameEm: number;
   /** The right edge of the names, and the bottom edge of the headings. */
   readonly left: number;
@@ -23,20 +23,20 @@ export interface Grid {
   readonly pitch: number;
   readonly columns: readonly Column[];
   yOf(process: ProcessId): number;
-  /** It is `pitch`, unless clients share their place. */
+  /** The height of a lane: `pitch`, or less if several clients share their space. */
   heightOf(process: ProcessId): number;
-  /** undefined: its band is not shown. */
+  /** The position of a stop, or undefined if its band is not shown. */
   placeOf(stop: Stop): Place | undefined;
 }
 
 export interface Column {
   readonly index: number;
   readonly box: Box;
-  /** The least width of an arrow. */
+  /** The minimum width of an arrow. */
   readonly way: number;
   readonly places: ReadonlyMap<Stop, Place>;
   readonly tally: LaneTally | undefined;
-  /** The earlier bands that it repeats and stands for. */
+  /** The earlier bands that this column repeats. They are collapsed into it. */
   readonly folded: readonly number[];
 }
 
@@ -51,9 +51,9 @@ interface BandSize {
 
 const LARGEST_TEXT = 19;
 const GAP = 4;
-/** A narrower picture has steeper arrows, px. */
+/** Below this picture width, arrows are drawn steeper, px. */
 const NARROW = 500;
-/** The first bands of a long run are widened by no more than this, in ems. */
+/** The most extra width that a band gets at the start of a long run, in ems. */
 const MAX_SPARE = 14;
 /** In a brief story, the room after an arrival with a note, in ems. */
 const NOTE_ROOM = 5;
@@ -78,11 +78,11 @@ export function ems(text: string, font: typeof bold = bold): number {
   return textWidth(text, font(100)) / 100;
 }
 
-/** What no edit changes. */
+/** Lane dimensions that stay the same when the scenario is edited. */
 export interface LaneRoom {
   /** The width of the lanes' names, in ems. */
   readonly names: number;
-  /** The number of lanes that the clients have together. undefined: each has its own. */
+  /** The number of lane heights that all clients share. If undefined, each client has a full lane. */
   readonly clientLanes?: number | undefined;
 }
 
@@ -149,7 +149,10 @@ export function gridOf(story: Story, size: Size, laneRoom: LaneRoom): Grid {
   return { size, em, nameEm, left, top, pitch, columns, placeOf, yOf, heightOf };
 }
 
-/** A brief story begins late, but not after its focus, a crash or a pause. A single band is not worth a torn edge. */
+/**
+ * The first band to show. A brief story skips early bands, but never its focus, a crash or a pause. It does not skip
+ * just one band, because that is not worth marking the left edge as cut off.
+ */
 function firstBand({ isBrief, whole, wanted, context, stops }: Story): number {
   if (!isBrief) return 0;
   const faults = stops.filter(({ kind }) => kind === 'status').map(({ band }) => band);
@@ -157,7 +160,10 @@ function firstBand({ isBrief, whole, wanted, context, stops }: Story): number {
   return first > 1 ? first : 0;
 }
 
-/** Spare room widens the arrows, and what is left of it centres the stops. In too narrow a box all of it shrinks. */
+/**
+ * Uses spare width to widen the arrows, and centres the stops in what remains. If the box is too narrow, everything
+ * shrinks.
+ */
 function stretched({ stops, widthAt, way: least }: BandSize, box: Box, em: number): Pick<Column, 'way' | 'places'> {
   const room = (box.width + GAP) / em;
   let way = least;
@@ -174,7 +180,7 @@ function stretched({ stops, widthAt, way: least }: BandSize, box: Box, em: numbe
   };
 }
 
-/** If a band has several receivers, only the acting process shows a tally, from its first message on. */
+/** If a band has several receivers, only the acting process shows a tally, once its first message has arrived. */
 function shownTally(story: Story, index: number): LaneTally | undefined {
   const tally = story.input.hidesNotes ? undefined : tallyIn(story, story.bands, index);
   const { arrows = [] } = story.bands[index] ?? {};

@@ -22,7 +22,7 @@ import { detailOf, drawTileRow, MARGIN, type TileRoom, widthInEms } from './tile
 export const XY_CHART: Form = {
   measure,
   arrange(needs, size) {
-    // Axes grow with the run. What would move a process comes from the room.
+    // Axis measures come from the run, so they can grow. Widths that would move a process come from the room.
     const largest: Largest<ChartMeasures> = (name) =>
       largestIn<ChartMeasures>(/^(role|note)Width/.test(name) ? layoutNeeds(needs) : needs)(name);
     const tiled = [...Object.keys(layoutNeeds(needs).scene.cards ?? {}), ...needs.cards.keys()];
@@ -36,7 +36,7 @@ export const XY_CHART: Form = {
 const PADDING = 6;
 const FAULT_LINE_EMS = 1.4;
 
-/** What stays the same over a run. */
+/** The parts of the layout that stay the same throughout a run. */
 interface Layout extends TileRoom {
   /** The processes that have a tile, in order. */
   readonly tiled: readonly string[];
@@ -45,7 +45,7 @@ interface Layout extends TileRoom {
 function measure({ scene: { plots = [] }, cards, named }: Content): Record<string, number> {
   const ems = (words = '') => widthInEms(withNames(named, words));
   return Object.fromEntries([
-    // With the widest digit, a tile keeps its size while a number in it changes.
+    // Measure every digit as the widest one, so that a tile keeps its size when a number in it changes.
     ...cards.map((card): ChartMeasure => [`roleWidth ${card.id}`, widthInEms(detailOf(card).replace(/\d/g, '4'))]),
     ...plots.flatMap((chart, index): ChartMeasure[] => [
       ...extentsOf(chart, index),
@@ -122,7 +122,9 @@ function cardsWithoutLane({ content, only }: SceneInput, order: readonly string[
     .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
 }
 
-/** Without a time axis, a line above the charts names the faults in force. The page always keeps room for it. */
+/**
+ * A chart without a time axis lists the active faults in a line above it. The page always reserves space for that line.
+ */
 function needsFaultLine({ run, content, isInteractive }: SceneInput): boolean {
   const { plots = [] } = content.scene;
   if (plots.some(({ x }) => x.unit === 'time')) return false;

@@ -1,9 +1,9 @@
-/** New clients get no lanes of their own in a chart. All clients share the height of the old ones. */
+/** Added clients do not make a chart taller: all clients share the height of the original client lanes. */
 
 import { clamp } from '../../../core/base/geometry.ts';
 import type { TileRoom } from './tiles.ts';
 
-/** The lanes from `first` to `last` have `share` of the usual height each. */
+/** Each lane from `first` to `last` has `share` times the normal height. */
 export interface SharedLanes {
   readonly first: number;
   readonly last: number;
@@ -18,7 +18,7 @@ export function sharedLanes(lanes: readonly string[], { clients, newClients }: T
   return added === 0 || added === count ? undefined : { first, last, share: (count - added) / count };
 }
 
-/** A position on the axis of lanes, in lanes of the usual height. */
+/** Converts a position on the lane axis to units of normal lane heights, allowing for the shrunken lanes. */
 export function inUsualLanes(value: number, shared: SharedLanes | undefined): number {
   if (shared === undefined) return value;
   const { first, last, share } = shared;

@@ -21,7 +21,7 @@ export interface TileRoom {
   readonly size: Size;
   readonly largest: Largest<ChartMeasures>;
   readonly clients: readonly string[];
-  /** Those that the room lacks. */
+  /** The clients that were added after the room was measured. */
   readonly newClients: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function detailOf({ fault, role }: CardContent): string {
   return fault === undefined ? role : FAULT_WORDS[fault];
 }
 
-/** The role stands below the name or beside it, wherever it fits. */
+/** The role is drawn below the name if it fits there, otherwise beside it, otherwise not at all. */
 export function drawTile(content: CardContent, box: Box, font: Font): DrawnCard {
   const hue = content.fault ? 'fault' : content.hue;
   const light: Font = { ...font, weight: 500 };
@@ -54,8 +54,8 @@ export function drawTile(content: CardContent, box: Box, font: Font): DrawnCard 
 }
 
 /**
- * A small row at the bottom of the box. To fit, it drops the roles, and then wraps. New clients share the end of the last
- * row with the clients that stand there.
+ * Draws a row of small tiles at the bottom. If they do not fit, roles are dropped first, and then the row wraps. Added
+ * clients share the end of the last row with the clients already there.
  */
 export function drawTileRow(
   all: readonly CardContent[],
@@ -64,7 +64,7 @@ export function drawTileRow(
   const font: Font = { family: 'words', size: size.width >= 640 ? 13 : textFloor(size), weight: 500 };
   const room = size.width - 2 * MARGIN;
   const processes = all.filter(({ id }) => !newClients.includes(id));
-  // A single client gets a number when a second one comes.
+  // Reserve space for a digit, because a single client's name gets a number when a second client is added.
   const nameOf = ({ id, name }: CardContent) => (clients.includes(id) ? name.replace(/( \d)?$/, ' 4') : name);
   const widthOf = (card: CardContent, hasRole: boolean) =>
     Math.min(textWidth(nameOf(card), font) + ((hasRole ? largest(`roleWidth ${card.id}`) : 0) + 1.3) * font.size, room);

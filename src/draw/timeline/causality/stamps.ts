@@ -25,20 +25,20 @@ import { arrowEnds } from '../messages/arrow-ends.ts';
 import { eventsAtSpot, firstFrom, spotOf } from '../messages/endings.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 
-interface Counted {
+interface StampText {
   readonly event: EventId;
   readonly text: string;
-  /** It is the timestamp of this very event, and leaves out what the process does later at the same instant. */
+  /** The timestamp is that of this event alone, ignoring later events of the process in the same instant. */
   readonly isExact?: boolean;
 }
 
-export interface PlacedStamp extends Counted {
+export interface PlacedStamp extends StampText {
   readonly x: number;
   readonly y: number;
   readonly width: number;
 }
 
-/** The message that a stamp's event received, from edge to edge of the stamps. */
+/** The arrow of the message that a stamped event received. It is shortened to end at the edges of the stamps. */
 export interface ClockFlight {
   readonly event: EventId;
   readonly line: readonly [x1: number, y1: number, x2: number, y2: number];
@@ -59,9 +59,9 @@ export interface ClockInput {
   readonly kind: ShownClock;
   /** The protocol's processes keep this clock themselves. */
   readonly own: boolean;
-  /** Only these events have their timestamps. Defaults to all that have room. */
+  /** Only these events get timestamps. By default, all events do if there is space. */
   readonly events?: readonly EventId[] | undefined;
-  /** The events that get their room first. */
+  /** The events whose timestamps are placed first. */
   readonly first?: readonly EventId[] | undefined;
 }
 
@@ -70,25 +70,25 @@ const MAX_EVENTS = 1_200;
 /** The height of a stamp, and the room beside its text, in ems. */
 const STAMP = { height: 1.75, beside: 0.6 } as const;
 
-/** The merge of longer vectors is not written out. */
+/** For vectors longer than this, the `max(…)` formula is not shown. */
 const LONGEST_VECTOR = 4;
 
 export const NO_CLOCKS: PlacedStamps = { height: 0, fontSize: 0, stamps: [], flights: [] };
 
 export function placeStamps(input: ClockInput): PlacedStamps {
   const { rows } = input;
-  const counted = countedEvents(input);
+  const counted = stampTexts(input);
   // Choose the font size that fits the most timestamps.
   const { fontSize, stamps } = [...new Set([rows.wordSize, 16, 13, 11].map((size) => Math.min(size, rows.wordSize)))]
-    .map((size) => ({ fontSize: size, stamps: placed(input, counted, size) }))
+    .map((size) => ({ fontSize: size, stamps: placeWithoutOverlap(input, counted, size) }))
     .reduce((best, next) => (next.stamps.length > best.stamps.length ? next : best));
   const height = fontSize * STAMP.height;
   return { height, fontSize, stamps, flights: flightsTo(input, stamps, height) };
 }
 
-/** The events whose timestamps get their room first. */
+/** The events whose timestamps are placed first. */
 export function firstStamped(selected: readonly EventId[], spotlight: Spotlight | undefined): readonly EventId[] {
-  // An outcome has no event of its own, and speaks of its messages.
+  // An outcome moment has no event of its own, so use the sends of its messages.
   const told = spotlight?.moment.event ?? spotlight?.messages.map(({ send }) => send) ?? [];
   return [...selected, ...(spotlight?.notes.map(({ event }) => event) ?? []), told].flat();
 }
@@ -98,7 +98,7 @@ export function stampFont(size: number): Font {
   return { family: 'values', weight: 650, size };
 }
 
-function countedEvents({ trace, scale, reached, kind, own, events, first = [] }: ClockInput): readonly Counted[] {
+function stampTexts({ trace, scale, reached, kind, own, events, first = [] }: ClockInput): readonly StampText[] {
   const view = shown(scale);
   const start = firstFrom(trace, view.from);
   const end = trace.countAt(Math.min(view.to, reached));
@@ -115,7 +115,7 @@ function countedEvents({ trace, scale, reached, kind, own, events, first = [] }:
 }
 
 /** The timestamp at the point of `event`. With the kernel's clocks, simultaneous events of one process share it. */
-export function stampAtSpot(trace: Trace, event: EventId, kind: ShownClock, own: boolean): Counted | undefined {
+export function stampAtSpot(trace: Trace, event: EventId, kind: ShownClock, own: boolean): StampText | undefined {
   const stamps = eventsAtSpot(trace, event)
     .filter((id) => (own ? isStamp(trace, id) : !isTransportStep(trace, id)))
     .flatMap((id) => {
@@ -137,11 +137,11 @@ export function stampWidth(words: string): number {
   return Math.max(STAMP.height, emsOf(words, stampFont(20)) + STAMP.beside);
 }
 
-/** On a sheet, a stamp may stand aside by these shares of its width. It still lies on its event. */
+/** On a clock sheet, a stamp may shift sideways by these fractions of its width. It then still covers its event. */
 const SHIFTS = [0, 0.2, -0.2, 0.4, -0.4];
 
 /** Skips any stamp that would cover an earlier one of the list. */
-function placed(input: ClockInput, counted: readonly Counted[], size: number): readonly PlacedStamp[] {
+function placeWithoutOverlap(input: ClockInput, counted: readonly StampText[], size: number): readonly PlacedStamp[] {
   const stamps: PlacedStamp[] = [];
   for (const stamp of counted) {
     const width = stampWidth(stamp.text) * size;
@@ -203,7 +203,7 @@ export function shownClock(
   return chosen === 'none' ? undefined : chosen === 'both' ? chosen : (logicalClock ?? chosen);
 }
 
-/** A sheet of clocks that fits into its window always shows all its events, also those after the playhead. */
+/** Whether the run is a clock sheet that fits in the window. Such a sheet shows all events, even after the playhead. */
 export function isWholeSheet(
   { logicalClock }: Pick<ProtocolDefinition, 'logicalClock'>,
   { from, to }: TimeSpan,

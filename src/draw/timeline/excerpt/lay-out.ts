@@ -24,7 +24,7 @@ export interface Layout {
   readonly at: TrueTime;
   readonly spotlight?: Spotlight | undefined;
   readonly isFile?: boolean | undefined;
-  /** Room for values, where nothing else is drawn. */
+  /** Extra width reserved at single instants, where only values are drawn. */
   readonly instants: readonly Need[];
   /** Nothing is drawn that begins after this time. */
   readonly end?: TrueTime;
@@ -38,14 +38,14 @@ export interface Axis {
   readonly room: number;
   /** An exchange that begins in one of these is counted, and not drawn. */
   readonly folded: readonly TimeSpan[];
-  /** Only routine and repeats begin in these. */
+  /** Spans in which only routine or repeated exchanges begin. */
   readonly idle: readonly TimeSpan[];
-  /** The moments that have room. */
+  /** The moments that were given space on the axis. */
   readonly moments: readonly Moment[];
   readonly end: TrueTime;
 }
 
-/** No more exchanges are tried, of moments and of others, and no more messages are drawn between folds. */
+/** Limits for a folded axis: the moments and other exchanges that are tried for unfolding, and the messages drawn. */
 const MAX = { moments: 16, others: 12, sends: 300 } as const;
 /** The share of a folded view that its faults may take. */
 const FAULT_SHARE = 0.3;
@@ -65,7 +65,10 @@ export function openAxis(layout: Layout, cover: TimeSpan, span: TimeSpan): Axis 
   );
 }
 
-/** Opens the sentence's exchanges. Then it opens others, the nearest and most telling first, while `budget` lasts. */
+/**
+ * Unfolds the sentence's exchanges. Then unfolds others that still fit in `budget`, the nearest and most important
+ * first.
+ */
 export function foldedAxis(layout: Layout, span: TimeSpan, budget: number): Axis {
   const { stories, at } = layout;
   const [first] = stories;
@@ -113,7 +116,7 @@ export function foldedAxis(layout: Layout, span: TimeSpan, budget: number): Axis
   ).axis;
 }
 
-/** Those with a message that a fault drops, delays or duplicates. */
+/** The exchanges with a message that a fault drops, delays or duplicates. */
 function hitExchanges({ run }: Story, news: readonly Exchange[]): readonly Exchange[] {
   const named = run.scenario.faults
     .slice(-MAX.others)
@@ -137,7 +140,7 @@ function foldsOf(news: readonly Exchange[], drawn: readonly Exchange[], span: Ti
     const first = news[next];
     if (first && first.from < from) folds.push({ from: Math.min(free, first.from), to: Math.min(from, span.to + 1) });
     while ((news[next]?.from ?? Number.NaN) <= from) next += 1;
-    // Half a microsecond keeps an exchange of one instant out of the fold after it.
+    // Add half a microsecond, so that an exchange of zero length is not inside the fold that follows it.
     free = Math.max(free, to, from + 0.5);
   }
   return folds;
@@ -164,7 +167,10 @@ function needsOf({ clock }: Layout, { run }: Story, drawn: readonly Exchange[], 
   return [...exchangeNeeds(run, drawn, clock), ...told.flatMap((one) => momentNeeds(run, one))];
 }
 
-/** The spotlight of a repeat or of an effect's path is not among the story's moments. */
+/**
+ * The current spotlight is added separately, because that of a repeat or an effect's path is not among the story's
+ * moments.
+ */
 function ownSpotlight({ spotlight }: Layout): readonly Spotlight[] {
   return spotlight ? [spotlight] : [];
 }

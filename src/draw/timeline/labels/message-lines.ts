@@ -1,4 +1,4 @@
-/** The arrows that labels name, or keep clear of. */
+/** The lines of message arrows, which labels either name or avoid. */
 
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { shown } from '../axes/scale.ts';
@@ -11,10 +11,10 @@ import { withWaits } from '../messages/waiting.ts';
 import { isLit } from '../moment/spotlight.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 
-/** With more in view there are no captions: few would fit, and placing them is slow. */
+/** If more than these are in view, no captions are drawn: few would fit, and placing them would be slow. */
 const MAX = { events: 3000, arrows: 160 } as const;
 
-/** The `lines` of what is sent by `now`. Of those, `ahead` are still on their way, and `others` are not lit. */
+/** `lines` are the messages sent by `now`. Of those, `ahead` are still in flight, and `others` are not highlighted. */
 export function messagesOf(input: AnnotationInput, now: TrueTime) {
   const { trace } = input;
   const isSent = ({ send }: Flight) => trace.at(send) <= now;

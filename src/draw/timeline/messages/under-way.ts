@@ -1,4 +1,7 @@
-/** The messages that are on their way at the playhead. Dashes lead to the receiver, or to a fault that is already in the way. */
+/**
+ * Draws the messages in flight at the playhead. A dashed line leads to the receiver, or to an active fault that will
+ * stop the message.
+ */
 
 import { between, clamp } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
@@ -19,10 +22,13 @@ import type { Flight } from './endings.ts';
 
 type Input = Plane & Pick<AnnotationInput, 'spans' | 'faults'>;
 
-/** The room that an arrow leaves at the right edge, and the least that it takes after the playhead, px. */
+/** The margin that an arrow leaves at the right edge, and the minimum width available to it after the playhead, px. */
 const ROOM = { edge: 8, least: 50 } as const;
 
-/** The arrow of a message that has not ended by `now`. It shows a loss only if its cause is there already, or a fault names the message. */
+/**
+ * The arrow of a message that is still in flight at `now`. It shows a future loss only if the cause is already active,
+ * or if a fault targets this message.
+ */
 export function aheadOf(
   input: Input,
   send: EventId,
@@ -30,7 +36,7 @@ export function aheadOf(
   now: TrueTime,
 ): (Ends & { readonly isDoomed: boolean }) | undefined {
   const { trace, scale, rows } = input;
-  const isDoomed = end >= 0 && trace.kind(end) === 'lost' && isCauseThere(input, send, trace.word(end), now);
+  const isDoomed = end >= 0 && trace.kind(end) === 'lost' && isLossForeseeable(input, send, trace.word(end), now);
   const ends = arrowEnds(input, send, end < 0 ? send : end, isDoomed ? 'lost' : 'arrived');
   if (ends === undefined) return undefined;
   const edge = xOf(scale, now);
@@ -39,7 +45,7 @@ export function aheadOf(
   return { ...ends, x2: Math.max(Math.min(x2, farthest), Math.min(edge, x2)), isDoomed };
 }
 
-function isCauseThere(input: Input, send: EventId, cause: string, now: TrueTime): boolean {
+function isLossForeseeable(input: Input, send: EventId, cause: string, now: TrueTime): boolean {
   const { trace, spans, faults } = input;
   const [from, to] = [trace.from(send), trace.to(send)];
   if (cause === 'crashed') return spanAt(spans.lanes[to]?.outages ?? [], now)?.kind === 'down';

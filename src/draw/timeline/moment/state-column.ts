@@ -20,7 +20,7 @@ import { logTrimmer } from './logs.ts';
 import { type Item, itemWidth, labelOfItems } from './value-items.ts';
 import { type LaneValues, SEPARATOR } from './values.ts';
 
-/** It does not depend on the moment, so the lanes keep their width. */
+/** The column's width. It does not depend on the moment, so the lanes keep their width. */
 export function stateWidth({ logicalClock }: Pick<ProtocolDefinition, 'logicalClock'>, width: number): number {
   return logicalClock ? 0 : Math.round(clamp(0.23 * width, 104, 290));
 }
@@ -33,7 +33,7 @@ interface Column extends StateInput {
   readonly size: number;
 }
 
-/** One line of a lane's state. Where not all fit, those of the lowest `rank` stay. */
+/** One line of a lane's state. If not all lines fit, those with the lowest `rank` are kept. */
 interface Line {
   readonly height: number;
   readonly rank: number;
@@ -62,7 +62,7 @@ export function drawState(input: StateInput, gutter: number, values: readonly La
   const titleY = logs.length > 0 ? rows.head - 4 - 1.5 * frame.size : rows.head / 2;
   const stacks = rows.ordered.flatMap((row) => {
     const { items = [], before = [], note = '', isHarm } = values.find(({ lane }) => lane === row.lane) ?? {};
-    // A row beside a log is there because the sentence asks for it, so it comes before the role.
+    // A row is shown next to a log only if the sentence refers to it, so it has priority over the role.
     const [first, ...more] = itemLines(frame, trimmed(items), items[0]?.column ? 0.5 : 2);
     const lines: Line[] = [
       ...roleLine(frame, row),
@@ -143,7 +143,7 @@ function drawRuler({ left, size }: Column, items: readonly Item[], y: number): r
   });
 }
 
-/** Each row of a card begins a line, and goes on in the next if it is too long. */
+/** Each row of a card starts a new line, and wraps if it is too long. */
 function itemLines({ left, width, size }: Column, items: readonly Item[], rank: number): Line[] {
   const lines: Item[][] = [[]];
   for (const whole of items) {
@@ -171,7 +171,7 @@ function drawItems(size: number, items: readonly Item[], box: Box): readonly Sha
   let x = box.x;
   const shapes = items.flatMap((item) => {
     const { isLabel, isFramed } = item;
-    // Solid cells would be louder than the sentence's arrows.
+    // Drop the solid style, because it would draw more attention than the sentence's arrows.
     const cell = item.cell?.style === 'solid' ? { ...item.cell, style: undefined } : item.cell;
     const own = { x: x + 1.5, y: box.y + 1.5, width: itemWidth(item) * size - 3, height: box.height - 3 };
     x += itemWidth(item) * size;

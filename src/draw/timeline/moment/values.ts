@@ -1,4 +1,4 @@
-/** The values that a moment is about, taken from the cards of the protocol's scene, for their lanes. */
+/** The values that a moment is about, for each lane. They are taken from the cards of the protocol's scene. */
 
 import * as strings from '#strings/timeline-labels.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
@@ -17,17 +17,17 @@ export interface LaneValues {
   readonly lane: number;
   /** From left to right: the label of each row, and its value or its cells. */
   readonly items: readonly Item[];
-  /** The card's consequence in a few words, or empty. */
+  /** The card's short note, or empty. */
   readonly note: string;
   readonly isHarm: boolean;
-  /** The row that matters most, and what it was before the moment, if that has changed it. */
+  /** The most important row. `before` is its previous value, if the moment changed it. */
   readonly row: RowContent | undefined;
   readonly before: readonly Item[];
   /** What the subscripts of its cells mean, if it has any. */
   readonly subscript: string | undefined;
 }
 
-/** A row's old value is shown only if it has no more items than these. */
+/** A row's previous value is shown only if it has at most this many items. */
 const MAX_OLD_ITEMS = 2;
 export const SEPARATOR: Item = { text: '|', isLabel: true };
 
@@ -41,7 +41,7 @@ interface Lane {
   write(row: RowContent): readonly Item[];
 }
 
-/** `lanes` take part in the moment, and `captions` are those of its messages. */
+/** `lanes` are the lanes involved in the moment, and `captions` are the captions of its messages. */
 export function valuesAt(
   run: Simulation,
   { moment, about }: { readonly moment: Moment; readonly about: About },
@@ -57,13 +57,15 @@ export function valuesAt(
     .filter(({ items, note }) => items.length > 0 || note !== '');
 }
 
-/** The values between two moments, where no sentence asks for any. */
+/** The values to show between two moments, when no sentence selects any. */
 export function stateAt(run: Simulation, at: TrueTime): readonly LaneValues[] {
   const moment: Moment = { at, event: undefined, process: undefined, title: '', weight: 'detail', ...worded('') };
   return valuesAt(run, { moment, about: aboutOf(run, undefined) }, { lanes: [], captions: [] });
 }
 
-/** Beside a log, only the moment's process has a row, and only if the log comes from another figure. */
+/**
+ * The rows to show next to a lane's log: at most one, for the moment's process, if the log comes from another figure.
+ */
 function besideLog({ logs, content, table, moment }: Figures, rows: readonly RowContent[], lane: number) {
   if (!logs.has(lane)) return rows;
   const others = rows.filter((row) => row.label !== strings.log);
@@ -102,13 +104,16 @@ function replacedValue({ moment, earlier, isSaid }: Figures, { card, lane, rows,
   return isShown ? write({ ...old, label: strings.before }) : [];
 }
 
-/** The run's figure at the moment and just before it, and the logs with the figure that has them. */
+/**
+ * The run's figure at the moment (`content`) and just before it (`earlier`), the figure that has the logs (`table`),
+ * and those logs.
+ */
 function figuresAt(run: Simulation, moment: Moment, about: About) {
   const before = passingWorld(run, Math.max(moment.at - 1, 0));
   const world = passingWorld(run, moment.at);
   const figureOf = (id: string | undefined) => {
     const usual = contentOf(run, world, id);
-    const subject = endsBeforeFigure(usual, moment.process) ? moment.process : undefined;
+    const subject = logEndsBeforeShownRange(usual, moment.process) ? moment.process : undefined;
     return [subject ? contentOf(run, world, id, subject) : usual, contentOf(run, before, id, subject)] as const;
   };
   const figure = figureWithValues(run, world);
@@ -118,13 +123,16 @@ function figuresAt(run: Simulation, moment: Moment, about: About) {
   return { content, earlier, table, logs: logsOf(table, oldTable, moment, about) };
 }
 
-function endsBeforeFigure({ scene, cards }: Content, process = ''): boolean {
+function logEndsBeforeShownRange({ scene, cards }: Content, process = ''): boolean {
   const { first = 1, of = [] } = scene.logs ?? {};
   const row = cards.find(({ id }) => id === process)?.rows[0];
   return first > 1 && of.includes(process) && (row?.kind !== 'cells' || row.cells.length === 0);
 }
 
-/** Subscripts are written only if they differ among `rows`. A serial number such as `#2` also needs the sentence to name one. */
+/**
+ * Returns a function that converts a row to items. Subscripts are kept only if they differ among `rows`. Serial numbers
+ * such as `#2` are kept only if the sentence also mentions one.
+ */
 function writerOf(
   rows: readonly RowContent[],
   isSaid: (words: string) => boolean,
@@ -138,7 +146,7 @@ function writerOf(
     );
 }
 
-/** The run's own figure. If its cards are blank, as those of a chart are, the main scene. */
+/** The gallery run's figure. Undefined, meaning the main scene, if that figure's cards have no rows, as in a chart. */
 function figureWithValues(run: Simulation, world: World): string | undefined {
   const view = originOf(run).gallery?.view;
   return view && contentOf(run, world, view).cards.some(({ rows }) => rows.length > 0) ? view : undefined;

@@ -1,4 +1,4 @@
-/** The lines, or JSON records, that hold lists of numbers: who wrote each, and what it says that it does. */
+/** Finds the log lines or JSON records that contain lists of numbers, with each one's process and kind of event. */
 
 export type Deed = 'send' | 'receive' | 'local';
 
@@ -9,10 +9,10 @@ export interface ListLine {
   readonly deed: Deed | undefined;
   /** The process that the words name after "from". */
   readonly sender: string | undefined;
-  /** The words speak of a clock. */
+  /** The line contains a word such as "clock" or "vector". */
   readonly isCalledClock: boolean;
   readonly line: number;
-  /** An earlier line that gave it its process or its words. */
+  /** The number of an earlier line from which this one takes its process or its text. */
   readonly lineAbove?: number | undefined;
 }
 
@@ -22,26 +22,26 @@ const LIST = /[[(<{⟨] ?(\d{1,9}(?:(?: ?[,;] ?| {1,3})\d{1,9}){1,63})[, ]{0,2}[
 const CLOCK = /clock|vector|stamp|\b(?:vc|vt|vv|ts)(?![a-z])|clk|reloj|时钟/i;
 /** As in `with vector clock: [1, 0]`. */
 const CLOCK_LABEL = /(?<=^|[\s,;|])(?:with )?(?:vector[ _]?)?(?:clock|vector|timestamp|vc|vt|ts) ?[:=]? ?$/i;
-/** Lists of other things, which may also grow by one. */
+/** Labels of lists that are not clocks, although their numbers may also increase by one. */
 const OTHER_LIST = /(?:index|log|entries|votes?|peers|queue|pos|position|score|data|values?|payload)\W{0,4}$/i;
 const NOUN = 'process|proceso|proc|node|server|client|peer|replica|thread|rank|worker|site|machine|host|pid|进程';
 const NAME = new RegExp(
   String.raw`(?<![a-z\d])(?:(?:${NOUN})(?:[ _]?id)?[\s:=#_[(-]{0,20}(?:[pn]?\d{1,9}|(?<![a-z])[a-z](?! [a-z]{2,} (?:to|from)\b))|[pns][_-]?\d{1,3})(?![a-z\d]|, ?\d)`,
   'gi',
 );
-/** A name of any kind that begins the line, perhaps after a time. */
+/** Any name at the start of the line, optionally after a timestamp. */
 const FIRST_WORD = /^(?:[\d\s:./,TZ[\]-]{8,40}\s)?\W{0,3}(\p{L}[\p{L}\d_-]{0,30}|\d{1,3}(?=[\]:]))/u;
-/** Such a name before its verb. */
+/** A name followed by a verb, as in "Alice sends". */
 const SUBJECT = /^\W?(?!message|msg|event|clock|vector)(\p{L}{1,30})\W{1,3}(?:sends|receives|delivers)\b/iu;
 /** A bare process id. */
 const BY_ID = /\b(?:sent (?:from|by)|received (?:at|by|in)|(?:happened|event) (?:in|at)) (\d{1,9})(?![:.]?\d)/i;
 /** As Python, Java and Go print a map of counters. */
 const MAP = /(?:\{|map\[)((?:'?\w{1,30}'?[:=] ?\d{1,9}(?:, ?| |(?=[}\]]))){2,64})[}\]]/g;
-/** As Erlang prints one, without the counters that are 0. The writer's name follows. */
+/** A vector clock as Erlang prints it: pairs without the zero counters, followed by the writer's name. */
 const PAIRS = /^.{0,40}?\[((?:\{\w{1,30}, ?\d{1,9}\},? ?){1,64})\] (\w{1,30})\b/gm;
-const DEEDS =
+const EVENT_VERBS =
   /(?<![a-z])(?:(?<send>send|sent|broadcast|multicast|forward|repl(?:y|ies|ied)|env[ií])|(?<receive>rec(?:ei|ie|v|ib)|rcv|got\b|gets\b|deliver)|(?<local>internal|local(?![ _]?(?:clock|time|vector|vc))))|(?<sent>发送)|(?<got>收到|接收)/gi;
-/** The line compares events, or tells of a message that its process has not taken in. */
+/** Lines that are not events: they compare events, or report a message that has not been delivered. */
 const NO_EVENT = /concurrent|happen(?:s|ed)?[ -]before|\|\||buffer(?:ed|ing|s)|delay(?:ed|ing)|queued|discard/i;
 const HOST_KEY = /^(?:process|proc|node|host|pid|server|replica|peer|rank|p)_?(?:id|name)?$/i;
 
@@ -50,7 +50,9 @@ export function listLines(text: string): readonly ListLine[] {
   return records.length > 0 ? records : linesIn(withMapsAsLists(withPairsAsLists(text)));
 }
 
-/** Only if all have the same keys, since a place in a list must always mean the same process. */
+/**
+ * Rewrites maps as lists, but only if all maps have the same keys: a list position must always mean the same process.
+ */
 function withMapsAsLists(text: string): string {
   const entriesOf = (map: string) =>
     [...map.matchAll(/(\w+)'?[:=] ?(\d+)/g)].sort(([, one = ''], [, other = '']) => (one < other ? -1 : 1));
@@ -81,7 +83,7 @@ export function keyOf(name: string): string {
   return /\d+$|(?<![a-z])[a-z]$/i.exec(name)?.[0].toLowerCase() ?? name.toLowerCase();
 }
 
-/** The words of an event without the process that begins them, and without its clock if that is their only list. */
+/** An event's text without its leading process name, and without its clock if that is the only list in the text. */
 export function ownWords(words: string, host: string, clock: readonly number[]): string {
   const [list, ...others] = words.matchAll(LIST);
   const isClock = list !== undefined && others.length === 0 && String(list[1]?.split(/\D+/)) === String(clock);
@@ -95,7 +97,7 @@ export function ownWords(words: string, host: string, clock: readonly number[]):
 
 function linesIn(text: string): readonly ListLine[] {
   const found: ListLine[] = [];
-  /** A clock may stand below the line that names its process and its event. */
+  /** The previous line that named a process. A clock may be printed below the line that names its process and event. */
   let above: { readonly host: string; readonly words: string; readonly line: number } | undefined;
   for (const [index, whole] of text.split('\n').entries()) {
     const own = whole.slice(0, MAX_COLUMNS).trim().replace(/\s+/g, ' ');
@@ -158,21 +160,21 @@ function listsIn(words: string): ListLine['lists'] {
     .map(([, numbers = '']) => numbers.split(/\D+/).map(Number));
 }
 
-/** The first verb counts, as in "receives what was sent". */
+/** The first send or receive verb decides, so "receives what was sent" is a receive. */
 function deedOf(words: string): Deed | undefined {
-  const verbs = [...words.matchAll(DEEDS)].map(({ groups = {} }) => groups);
+  const verbs = [...words.matchAll(EVENT_VERBS)].map(({ groups = {} }) => groups);
   const verb = verbs.find(({ local }) => local === undefined);
   if (verb === undefined) return verbs.length > 0 ? 'local' : undefined;
   return (verb.send ?? verb.sent) ? 'send' : 'receive';
 }
 
-/** The first process that is not the other end of a message. */
+/** The process that wrote the line: the first name that is not the other end of the message. */
 function writerOf(words: string): string | undefined {
   const deed = deedOf(words);
   const names = [...words.matchAll(NAME)];
   const otherEnd = deed === 'receive' ? /\bfrom\W{0,3}$|<-+ ?$/i : /\bto\W{0,3}$|-> ?$/i;
   const own = names.filter(({ index }) => !otherEnd.test(words.slice(Math.max(0, index - 9), index)));
-  // In "P0 -> P1 received" it is the second.
+  // In "P0 -> P1 received", the writer is the second name.
   const isRoute =
     deed === 'receive' && /^ ?(?:-+>|→)/.test(words.slice((own[0]?.index ?? 0) + (own[0]?.[0].length ?? 0)));
   return own[isRoute ? 1 : 0]?.[0].replace(/[\s:=#[(]+/g, ' ');

@@ -1,11 +1,14 @@
-/** A program that restarts writes a few lines before the one that says so. The silence before them is its downtime. */
+/**
+ * Finds when a process went down. After a restart, a program logs a few lines before the one that reports the start.
+ * The gap before those lines is its downtime.
+ */
 import { nearest } from './merge.ts';
 import type { Instant } from './times.ts';
 
-/** A program says within so long that it has started, s. */
+/** A program is assumed to report its start within this many seconds. */
 const STARTUP_SECONDS = 2;
 
-/** `entries` are one process's lines up to `restart`. Gives the last of them that it surely wrote before it went down. */
+/** The last line that the process certainly wrote before it went down. `entries` are its lines up to `restart`. */
 export function lastBeforeDowntime(
   entries: readonly number[],
   restart: number,
@@ -20,7 +23,7 @@ export function lastBeforeDowntime(
     const instant = instantOf(entry);
     if (instant?.scale !== started.scale) continue;
     const age = started.value - nearest(instant, started.value);
-    // Lines at a steady pace have no silence that stands out.
+    // Only a gap more than twice as long as any later one counts, so evenly spaced lines give no downtime.
     if (age - later > 2 * longest) last = entry;
     longest = Math.max(longest, age - later);
     later = age;

@@ -1,4 +1,4 @@
-/** Guesses rules from a sample of each file. No lanes are better than wrong lanes. */
+/** Guesses how to parse a log from a sample of each file. When unsure it finds no processes, rather than wrong ones. */
 import { finderOf } from './find.ts';
 import { knownTime } from './known-words.ts';
 import { hashicorpMember } from './known-writers.ts';
@@ -21,10 +21,10 @@ const NEARLY_ALL = 0.8;
 const MOST = 0.5;
 const MANY = 0.3;
 const SOME = 0.05;
-/** More values than this are rather requests or keys. */
+/** A field with more distinct values than this is probably a request id or a key, not a process. */
 const MAX_GUESSED_PROCESSES = 40;
 const MAX_GUESSED_FORMS = 16;
-/** The writer is among a line's first numbers. */
+/** The writer's name is looked for only among the first few numbers of a line. */
 const LAST_RANK = 4;
 
 export function guessRules(samples: readonly (readonly Line[])[], refused: readonly Rule[]): Rule[] {
@@ -37,7 +37,10 @@ export function guessRules(samples: readonly (readonly Line[])[], refused: reado
   return [...allowed, ...guessTicks(samples), ...KNOWN];
 }
 
-/** A number that nothing calls a process is mere data if several files have the same ones at the same time. */
+/**
+ * Whether the rules match data, not processes: the numbers are not labelled as processes, and files that overlap in
+ * time share some of them.
+ */
 function isData(rules: readonly Rule[], samples: readonly (readonly Line[])[]): boolean {
   const isBare = (rule: Rule) =>
     rule.by === 'place' &&
@@ -50,7 +53,7 @@ function isData(rules: readonly Rule[], samples: readonly (readonly Line[])[]): 
   return new Set(values).size < values.length && times.every((own) => Math.max(...own) > lastStart);
 }
 
-/** A word that the user has refused as a process does not come back by another rule. */
+/** Whether the rule matches a word that the user has rejected as a process name. Such a rule is not used. */
 function findsRefused(rule: Rule, refused: readonly Rule[], lines: readonly Line[]): boolean {
   const find = finderOf([rule], 'process');
   const findRefused = finderOf(refused, 'process');
@@ -61,7 +64,10 @@ function findsRefused(rule: Rule, refused: readonly Rule[], lines: readonly Line
   });
 }
 
-/** Sentences count if they name the processes that other lines begin with, or if most lines are such sentences. */
+/**
+ * Adds the rule for process names inside sentences, if those names fit the processes that the other rules find, or if
+ * most remaining lines are such sentences.
+ */
 function guessSentences(lines: readonly Line[], rules: readonly Rule[]): Rule[] {
   if (rules.some(({ by }) => by === 'prefix' || by === 'known') || soleMember(lines) !== undefined) return [];
   if (rules.length === 0 && lines.some(hashicorpMember)) return [IN_SENTENCE];
@@ -74,7 +80,7 @@ function guessSentences(lines: readonly Line[], rules: readonly Rule[]): Rule[] 
   if (values.length === 0 || isAlone) return [];
   if (known.size > 1) return added.size <= known.size ? [IN_SENTENCE] : [];
   if (values.length < MOST * rest.length || added.size < 2 || !takeTurns(values)) return [];
-  // The few lines that begin with one of these processes are its own too.
+  // Also add rules for the few lines that begin with the name of one of these processes.
   const places = guessPlaces(rest).filter((rule) => valuesOf([rule], rest).every((one) => added.has(numberOf(one))));
   return [...places, IN_SENTENCE];
 }
@@ -83,7 +89,7 @@ function numberOf(value: string): string {
   return value.replace(/^\D+/, '');
 }
 
-/** The rule for the lines that name their process as this word does. */
+/** The rule that matches process names of the same form and position as this token. */
 export function placeRule({ form, label, opens, closes, column, rank, leads }: Token): Rule {
   const rule = { meaning: 'process', by: 'place' } as const;
   if (form === WORD) return isProcessNoun(label) ? { ...rule, label, column } : { ...rule, opens, closes, column };
@@ -92,7 +98,7 @@ export function placeRule({ form, label, opens, closes, column, rank, leads }: T
   return label === '' ? { ...place, label, opens } : { ...place, label };
 }
 
-/** The processes of the lines that have one. */
+/** The process name of each line that the rules match. */
 function valuesOf(rules: readonly Rule[], lines: readonly Line[]): string[] {
   const find = finderOf(rules, 'process');
   return lines.flatMap((line) => {
@@ -101,7 +107,7 @@ function valuesOf(rules: readonly Rule[], lines: readonly Line[]): string[] {
   });
 }
 
-/** The member, if a library's phrases name just one. */
+/** The cluster member that the log messages of a known library name, if they name exactly one. */
 export function soleMember(lines: readonly Line[]): string | undefined {
   const members = new Set(
     lines.map(statementOf).flatMap((said) => (said?.kind === 'library' ? (said.member ?? []) : [])),
@@ -109,11 +115,15 @@ export function soleMember(lines: readonly Line[]): string | undefined {
   return members.size === 1 ? [...members][0] : undefined;
 }
 
-/** A server's own log also begins a few lines with the names of its peers. */
+/**
+ * Whether one process wrote all these lines. A few other names are allowed, because some lines begin with a peer's
+ * name.
+ */
 function hasOneWriter(lines: readonly Line[], rules: readonly Rule[]): boolean {
   const values = valuesOf(rules, lines);
   const commonest = tally(values)[0]?.[1] ?? 0;
-  // A server that restarts may get a new name, such as a process id. The old one does not come back.
+  // A server may get a new name, such as a process id, when it restarts. In that case no name appears in two separate
+  // stretches.
   if (rules.includes(KNOWN_WRITER) && tally(turnsOf(values))[0]?.[1] === 1) return true;
   return (
     values.length < MOST * lines.length || commonest >= NEARLY_ALL * values.length || soleMember(lines) !== undefined
@@ -130,7 +140,8 @@ function guessProcess(lines: readonly Line[]): Rule[] {
   if (fits(prefix, MOST) && countOf(prefix) > 1) return prefix;
   const own = byKeys(OWN_KEYS);
   const places = [...own, ...guessPlaces(lines)];
-  // A known system also begins lines with its peers, as Kafka does in "Node 2 disconnected".
+  // Prefer the rule for known systems, because their lines may begin with a peer, as Kafka's "Node 2 disconnected"
+  // does.
   const known = [KNOWN_WRITER];
   if (fits(known, SOME) && countOf(known) <= MAX_GUESSED_PROCESSES)
     return fits(prefix, MOST) && countOf(known) === 1 ? prefix : known;
@@ -165,19 +176,19 @@ function guessNames(lines: readonly Line[]): Rule[] {
 interface Form {
   readonly rule: Rule;
   isNamed: boolean;
-  /** A library's phrase names the writer so. */
+  /** A log message of a known library names its writer in this form. */
   isLibrary?: boolean;
   readonly values: string[];
 }
 
-/** The commonest form of line, and the other forms that name the same processes. */
+/** The rules for the most common form of process name, and for other forms that name the same processes. */
 function guessPlaces(lines: readonly Line[]): Rule[] {
   const forms = new Map<string, Form>();
   const table = tableOf(lines);
   for (const line of lines) {
     const headed = table && writerInRow(line, table);
     const token = headed ?? likelyWriter(line);
-    // Under any other heading, a number is data.
+    // In a table, an unlabelled number outside the process column is data.
     if (token === undefined || (table && !headed && token.form === '#' && !isNamed(token))) continue;
     const rule = placeRule(token);
     const form = forms.get(keyOf(rule)) ?? { rule, isNamed: headed !== undefined || isNamed(token), values: [] };
@@ -186,7 +197,7 @@ function guessPlaces(lines: readonly Line[]): Rule[] {
     form.isNamed ||= form.isLibrary;
     form.values.push(token.text);
   }
-  // A library that names the writer in its own way writes "peer 2" of others.
+  // If a known library names the writer, then "peer 2" refers to another process.
   const hasLibrary = [...forms.values()].some(({ isLibrary }) => isLibrary);
   const [first, ...others] = [...forms.values()]
     .filter(({ rule, isLibrary }) => !hasLibrary || isLibrary || rule.by !== 'place' || rule.label !== 'peer')
@@ -210,7 +221,8 @@ export function likelyWriter(line: Line): Token | undefined {
   const writer =
     tokens.find((token) => isNamed(token) && !isThread(token)) ??
     tokens.find(({ text, form }) => !form.startsWith('#') || /^\d\d?$/.test(text));
-  // Servers write "peer 10.0.0.2" of others, and an access log begins with its client.
+  // These are not the writer: "peer 10.0.0.2" is another server, and the address that starts an access log line is a
+  // client.
   const isPeer =
     writer?.form.startsWith('<') === true && (/^(?:peer|member)$/.test(writer.label) || /^[\d.]+$/.test(writer.text));
   return isPeer ? undefined : writer;
@@ -225,7 +237,7 @@ function isNamed(token: Token): boolean {
   return isProcessNoun(nounOf(token));
 }
 
-/** Processes write again after others have. A counter does not come back. */
+/** Whether the values recur after other values, as process names do. A counter's values never recur. */
 function takeTurns(values: readonly string[]): boolean {
   const turns = tally(turnsOf(values));
   return turns.length <= MAX_GUESSED_PROCESSES && turns.filter(([, count]) => count > 1).length >= MOST * turns.length;
@@ -235,7 +247,7 @@ function turnsOf(values: readonly string[]): string[] {
   return values.filter((value, index) => value !== values[index - 1]);
 }
 
-/** A number that begins most lines and grows is their time. */
+/** If most lines begin with an increasing number, treats that number as the time. */
 function guessTicks(samples: readonly (readonly Line[])[]): Rule[] {
   const lines = samples.flat();
   const firsts = lines

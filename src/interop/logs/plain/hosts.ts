@@ -1,13 +1,17 @@
-/** Settles the name of each entry's process. */
+/** Decides the final process name of each log entry. */
 import { hasFileRule } from './log-hints.ts';
 import type { PlainLog, Rule } from './plain-log.ts';
 import type { Entry } from './sections.ts';
 import { isProcessNoun } from './vocabulary.ts';
 
-/** A file's own writer begins fewer of its lines than this share with the name of another process. */
-const MENTIONS = 0.3;
+/**
+ * If fewer than this fraction of a file's lines name a process, the names may be mentions of peers, not of the writer.
+ */
+const MIN_NAMED_FRACTION = 0.3;
 
-/** Changes the entries' hosts. `member` is the only one that a library's phrases name. */
+/**
+ * Sets the entries' hosts in place. `member` is the one member that a known library's messages name, if there is one.
+ */
 export function settleHosts(
   entries: readonly Entry[],
   paths: readonly string[],
@@ -21,7 +25,8 @@ export function settleHosts(
     return 'files';
   }
   const hosts = hostsOf(written);
-  // A server names itself in few of its lines. One name in a sentence does not show that it is alone.
+  // A server names itself in only a few lines, so a single name found by a key or a known format applies to all lines.
+  // A single name found in a sentence is not enough evidence.
   const isAlone =
     hosts.length === 1 && rules.every(({ meaning, by }) => meaning !== 'process' || by === 'key' || by === 'known');
   if (hosts.length === 0 || isAlone) {
@@ -34,7 +39,10 @@ export function settleHosts(
   return 'lines';
 }
 
-/** Changes the entries' hosts: a file that names no process, or only now and then one of other files, is a process. */
+/**
+ * Treats a file as one process if it names no process, or only occasionally names those of other files. Sets the
+ * entries' hosts in place.
+ */
 export function settleNamelessFiles(entries: readonly Entry[], paths: readonly string[]): void {
   const names = fileNames(paths);
   const files = [
@@ -44,7 +52,7 @@ export function settleNamelessFiles(entries: readonly Entry[], paths: readonly s
     ).values(),
   ];
   const isNamed = (own: readonly Entry[]) =>
-    own.filter(({ host }) => host !== undefined).length >= MENTIONS * own.length;
+    own.filter(({ host }) => host !== undefined).length >= MIN_NAMED_FRACTION * own.length;
   const known = new Set(files.filter(isNamed).flatMap(hostsOf));
   if (known.size === 0) return;
   for (const own of files) {
@@ -67,7 +75,7 @@ export function sortedHosts(hosts: readonly string[]): string[] {
     .map(({ host }) => host);
 }
 
-/** "S1" is the process that other lines call "Server 1" or "Leader1". */
+/** Maps names such as "S1" and "Leader1" to "1", so that they are the same process as "Server 1" in other lines. */
 function aliasesOf(hosts: readonly string[], rules: readonly Rule[]): Map<string, string> {
   const aliases = new Map<string, string>();
   if (!hosts.some((host) => /^(?:(?:leader|candidate|follower)[-_]?)?\d+$/i.test(host))) return aliases;

@@ -1,4 +1,6 @@
-/** Follows each process's role through an execution, as far as its lines say. */
+/**
+ * Tracks each process's role through an execution, as far as its log lines show it. A "ribbon" is a period in one role.
+ */
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Writable } from '../../../core/base/writable.ts';
 import { lastBeforeDowntime } from './downtime.ts';
@@ -19,18 +21,20 @@ type Roles = Pick<PlainExecution, 'roles' | 'mixedRoles'>;
 /** What a process's lines have said so far. */
 interface Process {
   ribbon?: Writable<RoleChange> | undefined;
-  /** The ribbon's entries, from the last one that states its role. */
+  /** The entries of the current ribbon, starting at the last one that states the role. */
   lines: number[];
-  /** The ribbon waits for a line that shows whether it has lasted. */
+  /** The role or term may have changed unlogged. The ribbon is not extended until a later line settles that. */
   doubt?: Doubt | undefined;
-  /** The roles to which it has logged a change. */
+  /** The roles for which the process has logged an explicit change. */
   readonly logged: Set<Role>;
-  /** It logs every change of its role. */
+  /** The process logs every change of its role. */
   logsAll?: boolean;
   program?: Program | undefined;
-  /** The program's last line had another process id: it has restarted, unless that was a child. */
+  /**
+   * The program's last line had a different process id. So it has restarted, unless a child process wrote that line.
+   */
   hasOtherPid?: boolean;
-  /** Its last ribbon as a leader. */
+  /** The process's latest ribbon as a leader. */
   reign?: Reign;
   pointedTerm?: number | undefined;
   member?: string | undefined;
@@ -58,7 +62,8 @@ export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonl
     const isSamePid = hasSamePid(line, process.program);
     if (isSamePid !== undefined) process.hasOtherPid = !isSamePid;
     process.pointedTerm = termOf(line, findPointedTerm) ?? process.pointedTerm;
-    // The processes run one program. If it logs a victory, a mere title is none.
+    // All processes run the same program. If one logs winning an election, a mere "leader" title is not a win in any of
+    // them.
     if (logsVictory) process.logged.add('leader');
     logsVictory ||= said?.role === 'leader' && said.kind === 'plain';
     if (said === undefined || !isNews(process, said)) {
@@ -73,7 +78,7 @@ export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonl
       roles.push({ ...change, host: said.member ?? '', isHearsay: true });
       continue;
     }
-    // A leader has the term in which it stood. A candidate or follower often begins a new one.
+    // A leader keeps the term in which it was a candidate. A new candidate or follower often starts a new term.
     if (said.role === 'leader') change.term ??= process.pointedTerm;
     else process.pointedTerm = termOf(line, findPointedTerm);
     noteIdentity(process, said, said.kind === 'system' ? said.group : groupOf(line), change.term);
@@ -87,7 +92,7 @@ export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonl
     if (hasOwnTerm && isEnd(line, change, process)) process.ribbon = undefined;
   }
   markOpenRibbons(reigns.filter(({ ribbon }) => !processes.get(ribbon.host)?.isMixed));
-  return settled(roles, processes, entries);
+  return cleanedUpRoles(roles, processes, entries);
 }
 
 function showsLead(line: Line, said: Statement | undefined, ribbon: RoleChange): boolean {
@@ -95,7 +100,10 @@ function showsLead(line: Line, said: Statement | undefined, ribbon: RoleChange):
   return isStated || isStepDown(line) || doubtIn(line, ribbon) === 'none';
 }
 
-/** After a restart, such a program would first have logged its old term. */
+/**
+ * Whether a leader stepped down for a higher term without restarting. A program that logs every change would have
+ * logged its old term first after a restart.
+ */
 function isDeposed({ logsAll }: Process, ribbon: RoleChange, { role, term = 0 }: RoleChange): boolean {
   return logsAll === true && role === 'follower' && term > (ribbon.term ?? Infinity);
 }
@@ -108,7 +116,10 @@ function isTag({ kind }: Statement): boolean {
   return kind === 'field' || kind === 'title';
 }
 
-/** A title is often fixed text, which an old leader still prints for late replies. So a logged change outweighs it. */
+/**
+ * Whether the statement changes the role or term. An explicitly logged change has priority over a title, because a
+ * title is often fixed text that a former leader still prints for late replies.
+ */
 function isNews({ ribbon, logged, logsAll }: Process, said: Statement): boolean {
   if (!isTag(said)) return said.kind !== 'hearsay';
   if (logsAll === true || goesBack(ribbon, said.term)) return false;
@@ -137,7 +148,7 @@ function extendRibbon(
   if (hadEnded || isEnd(line, ribbon, process)) process.ribbon = undefined;
 }
 
-/** False: the line repeats what the ribbon says. */
+/** Starts a new ribbon and returns true. Returns false if the line only repeats the current ribbon's role and term. */
 function beginRibbon(process: Process, change: Writable<RoleChange>): boolean {
   const { doubt } = process;
   const lasted = doubt === undefined || (doubt === 'term' && isOneStep(process.ribbon?.role, change.role));
@@ -156,7 +167,7 @@ function beginRibbon(process: Process, change: Writable<RoleChange>): boolean {
   return true;
 }
 
-/** No change that the log leaves out need lie between the two. */
+/** Whether a process can go from one role to the other directly, without an unlogged role in between. */
 function isOneStep(from: Role | undefined, to: Role): boolean {
   return from === 'leader' ? to === 'follower' : to !== 'leader';
 }
@@ -177,8 +188,11 @@ function goesBack(ribbon: RoleChange | undefined, term: number | undefined): boo
   return term !== undefined && term < (ribbon?.term ?? 0);
 }
 
-/** Leaves out the mixed processes, and hearsay that adds nothing. Hearsay calls a member by the name of its lane. */
-function settled(
+/**
+ * Drops the roles of processes that mix several members or groups, and hearsay (one process reporting another's role)
+ * that adds nothing. In hearsay, member names are replaced with lane names.
+ */
+function cleanedUpRoles(
   changes: readonly RoleChange[],
   processes: ReadonlyMap<string, Process>,
   entries: readonly Entry[],

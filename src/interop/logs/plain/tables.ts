@@ -6,13 +6,13 @@ import { isProcessNoun, PROCESS_KEYS } from './vocabulary.ts';
 export interface Table {
   readonly separator: string;
   readonly width: number;
-  /** −1: no heading names a process. */
+  /** -1 if no heading names a process column. */
   readonly processColumn: number;
 }
 
 /** Words without digits, with one kind of separator between them. */
 const HEADINGS = /^"?[\p{L}_][\p{L}_ .()-]{0,40}"?([,;\t|])(?: ?"?[\p{L}_][\p{L}_ .()-]{0,40}"?(?:\1|$)){1,50}$/u;
-const WRITER_HEADING = /^(?:who|actor|agent|pid|sender|source|src|from)$/;
+const PROCESS_HEADING = /^(?:who|actor|agent|pid|sender|source|src|from)$/;
 
 /** undefined: the first line has no headings, or most lines have another number of cells. */
 export function tableOf(lines: readonly Line[]): Table | undefined {
@@ -20,7 +20,7 @@ export function tableOf(lines: readonly Line[]): Table | undefined {
   if (separator === undefined) return undefined;
   const headings = first.split(separator).map((one) => one.replaceAll('"', '').trim().toLowerCase().replace(' ', '_'));
   const named = headings.findIndex((one) => isProcessNoun(one) || PROCESS_KEYS.has(one));
-  const processColumn = named < 0 ? headings.findIndex((one) => WRITER_HEADING.test(one)) : named;
+  const processColumn = named < 0 ? headings.findIndex((one) => PROCESS_HEADING.test(one)) : named;
   const table = { separator, width: headings.length, processColumn };
   return lines.filter((line) => isRow(line, table)).length > lines.length / 2 ? table : undefined;
 }

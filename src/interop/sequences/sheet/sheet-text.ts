@@ -7,11 +7,11 @@ export interface Sheet extends SheetLines {
   readonly title: string;
   readonly notes: string;
   readonly lanes: ReturnType<typeof lanesOf>;
-  /** The words of `mark diagram`. */
+  /** The text of the `mark diagram` line. */
   readonly view: string;
 }
 
-/** As JSON. */
+/** Returns the scenario as JSON. */
 export function sheetText({ title, notes, lanes, view, faults, marks, durationMs }: Sheet): string {
   return JSON.stringify({
     version: VERSION,
@@ -33,7 +33,9 @@ export function sheetText({ title, notes, lanes, view, faults, marks, durationMs
   });
 }
 
-/** Short names are their own ids, if they all can be. */
+/**
+ * Uses the participants' names as process ids if they are all distinct and valid ids. Otherwise the ids are P1, P2, ….
+ */
 export function lanesOf(participants: readonly string[]) {
   const areIds =
     new Set(participants).size === participants.length &&

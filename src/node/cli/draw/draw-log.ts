@@ -1,4 +1,4 @@
-/** The picture of `lightcone draw LOG`. Standard error gets what was guessed and what was left out. */
+/** Draws the picture for `lightcone draw LOG`. Guesses and omissions are reported on standard error. */
 import { basename } from 'node:path';
 import { abridged, count } from '../../../core/base/words.ts';
 import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
@@ -27,7 +27,7 @@ type Look = Omit<LogPictureOptions, 'window'>;
 
 const ACCEPTED = [...Object.keys(LOG_OPTIONS), 'from', 'to', 'theme', 'format', 'out'];
 
-/** A small log with clocks gives a run, which is drawn like any other. */
+/** A small log with vector clocks is returned as a run, which the caller draws like any other. */
 export async function drawLog(
   files: readonly LogFile[],
   args: Arguments,
@@ -53,7 +53,10 @@ export async function drawLog(
   return picture;
 }
 
-/** undefined: the timeline is drawn. Without `--view`, `--from` and `--to` are steps of its axis. */
+/**
+ * Returns undefined if the timeline should be drawn instead. That includes `--from` or `--to` without `--view`, because
+ * they then refer to steps on the timeline's axis.
+ */
 async function diagramOf(log: ImportedLog, values: Values, title: string): Promise<Opened | undefined> {
   const isAsked = values.view === DIAGRAM_FIGURE;
   if (!isAsked && (log.executions.length > 1 || (values.view ?? values.from ?? values.to) !== undefined))
@@ -84,7 +87,7 @@ function drawClocked(log: ImportedLog, values: Values, look: Look) {
   const execution = chosenExecution(log.executions, values.execution);
   const last = durationOf(execution) / CAUSAL_STEP - 1;
   const { from, to } = chosenSpan(values, last);
-  // The words of the last events need room, but no later step may come into view.
+  // Leave space for the labels of the last events, but never so much that a later step becomes visible.
   const tail = to === last ? 1 + (to - from) / 8 : 0.5;
   printError(logFacts(log, execution).join(' · '));
   return clockedLogPicture(log, execution, {
@@ -117,7 +120,7 @@ function chosenExecution<Execution extends { readonly label: string }>(
   return execution;
 }
 
-/** Shows the guess on the first line of a process, and on the first that names a role. */
+/** Prints how two sample lines were parsed: the first with a process, and the first that names a role. */
 function printGuess(shown: ShownLines): void {
   const { log, execution } = shown;
   if (log.lanesFrom === 'files') printError('Each file is read as one process.');
