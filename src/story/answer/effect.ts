@@ -111,5 +111,7 @@ function bringsRisk({ now, other }: Comparison): boolean {
 
 /** The run to compare with. Undefined if it costs too much to compute, or if `run` is unfinished or has hit a limit. */
 export function* otherRun(run: Simulation, scenario: Scenario): Pieces<Simulation | undefined> {
-  return run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MAX_OTHER_RUN_WORK }) : undefined;
+  return run.status === 'finished' && !run.overflow
+    ? yield* extraRun(run, scenario, { left: MAX_OTHER_RUN_WORK })
+    : undefined;
 }

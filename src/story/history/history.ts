@@ -47,10 +47,12 @@ export function historyOf(run: Simulation, moments: readonly Moment[]): readonly
   const facts = factsOf(run).filter(({ at }) => !isSkipped(run, at));
   const momentsByFact = Map.groupBy(
     moments.filter(({ event }) => event !== undefined),
-    (moment) => factOfMoment(run, moment, facts),
+    (moment) => homeOf(run, moment, facts),
   );
   const news = (momentsByFact.get(undefined) ?? []).map((moment) => newsRow(run, moment));
-  return joinedRepeats([...facts.map((fact) => factRow(run, fact, momentsByFact.get(fact) ?? [])), ...news].sort(inOrder));
+  return joinedRepeats(
+    [...facts.map((fact) => factRow(run, fact, momentsByFact.get(fact) ?? [])), ...news].sort(inOrder),
+  );
 }
 
 /** Merges news rows with the same text, unless a fault starts or ends between them. */
@@ -92,7 +94,7 @@ export function historyUpTo(rows: readonly Row[], at: TrueTime, process?: Proces
  * The fact that a moment belongs to, because it repeats the fact or is a routine step of it. Undefined if the moment
  * needs its own row.
  */
-function factOfMoment(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
+function homeOf(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
   const { at, event = 0, weight, result, why } = moment;
   const find = (...kinds: readonly RowKind[]) =>
     facts.find((fact) => fact.at <= at && kinds.includes(fact.kind) && fact.tells(event));
@@ -121,8 +123,8 @@ function factRow(run: Simulation, { tells, stop: _, ...fact }: Fact, moments: re
     : [];
   const [own] = isRequest ? [] : moments;
   // A process's reaction to a triggered timer goes in the trigger's row, not in a row of its own.
-  const deed = own && !tells(own.event ?? 0) && fact.about === 'trigger' && asSentence(lineOf(run, own));
-  const remark = own?.ownText ?? joined([deed, own?.why && asSentence(own.why)]).toString();
+  const reaction = own && !tells(own.event ?? 0) && fact.about === 'trigger' && asSentence(lineOf(run, own));
+  const remark = own?.ownText ?? joined([reaction, own?.why && asSentence(own.why)]).toString();
   return {
     ...fact,
     processes: [...new Set([...fact.processes, ...moments.flatMap((one) => processesOf(run, one))])],
@@ -140,7 +142,8 @@ function newsRow(run: Simulation, moment: Moment): Row {
   const { at, event = 0, weight, ownText, repeats = [] } = moment;
   const text = ownText ?? (isGoal(run, at) ? moment.text : lineOf(run, moment));
   // The note keeps all remaining sentences of a harm. For other news, it keeps those with a highlighted phrase.
-  const isKept = (one: string) => !text.includes(withoutStop(one)) && (weight === 'harm' || hasHighlight(run, moment, one));
+  const isKept = (one: string) =>
+    !text.includes(withoutStop(one)) && (weight === 'harm' || hasHighlight(run, moment, one));
   const rest = joined(sentencesOf(run, moment).filter(isKept));
   const note = ownText === undefined && (moment.why ? asSentence(moment.why) : rest);
   return {

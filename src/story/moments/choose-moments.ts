@@ -71,7 +71,8 @@ export function chooseMoments(run: Simulation, all: readonly Moment[]): readonly
       before: before.counts.get(subjectKey),
     };
     // The steps of a recurring request are told once between two faults.
-    const isRoutine = recent.has(valuesKey) || (call?.isSingle === false && weight !== 'harm' && recent.has(subjectKey));
+    const isRoutine =
+      recent.has(valuesKey) || (call?.isSingle === false && weight !== 'harm' && recent.has(subjectKey));
     const isWanted = call?.isOwn ? isFirstStep(call, kind) : !isRoutine && isNews(moment, episode, past);
     if (!(at < until ? stops.includes(at) : isDue || isWanted) && !originOf(run).keyTimes?.includes(at)) {
       if (weight !== 'detail') repeats.get(valuesKey)?.push(at);

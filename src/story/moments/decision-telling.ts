@@ -173,7 +173,10 @@ export function isFirstDifference(run: Simulation, event: EventId): boolean {
  */
 const LAST_DIFFERENCES = 2;
 
-/** Under a changed rule: the first difference, the moments that a broken claim cites, and the last differences before those. */
+/**
+ * Under a changed rule: the first difference, the moments that a broken claim cites, and the last differences before
+ * those.
+ */
 export function evidenceAmong(run: Simulation, moments: readonly Moment[]): readonly Moment[] {
   if (!hasDeparted(run)) return [];
   const { trace } = run;

@@ -54,7 +54,9 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
   if (phase === 'begin' && repeatsCut(run, occurrence))
     return { title: titles.staysCut, text: strings.cutAgain, isUnusual: true };
   const words: FaultWords =
-    trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : tellBegin(run, occurrence);
+    trace.kind(event) === 'lost'
+      ? { title: titles.messageLost, text: tellLoss(run, event) }
+      : tellBegin(run, occurrence);
   if (hitsMany(fault)) {
     const andMore = (text: Words) => joined([text, strings.soDoMore]);
     return { ...words, text: andMore(words.text), row: words.row && andMore(words.row), isUnusual: true };

@@ -144,7 +144,12 @@ function isCopyOfAnswer(trace: Trace, exchange: Exchange, send: EventId, request
  * crashed before the message was lost. Or the sender crashed, and the rest of its broadcast had arrived and may have
  * been enough.
  */
-function blamedOnCrash(past: Past, setback: Setback, exchange: Exchange, chainTo: (send?: EventId) => readonly EventId[]) {
+function blamedOnCrash(
+  past: Past,
+  setback: Setback,
+  exchange: Exchange,
+  chainTo: (send?: EventId) => readonly EventId[],
+) {
   const { trace } = past;
   const { send } = setback;
   if (send === undefined) return setback;

@@ -1,4 +1,7 @@
-/** A puzzle: a scenario that is played by hand from its start, a goal or a claim to break, and a budget (docs/puzzles.md). */
+/**
+ * A puzzle: a scenario that is played by hand from its start, a goal or a claim to break, and a budget
+ * (docs/puzzles.md).
+ */
 
 import type { Budget } from '../../analysis/verify/actions.ts';
 import { checkVerifiable } from '../../analysis/verify/needs-time.ts';

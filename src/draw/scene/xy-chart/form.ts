@@ -1,4 +1,6 @@
-/** The chart form: charts side by side or below each other. On the page, processes without a lane get a row of tiles. */
+/**
+ * The chart form: charts side by side or below each other. On the page, processes without a lane get a row of tiles.
+ */
 
 import type { Size } from '../../../core/base/geometry.ts';
 import { oneLine } from '../../../core/base/words.ts';
