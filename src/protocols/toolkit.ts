@@ -234,7 +234,7 @@ export { endsOf, fateOf, findMessages, hasArrived, triggeringMessage } from '../
 export { nameOf, withNames } from '../story/names.ts';
 export type { Selection, Target } from '../story/view/selection.ts';
 export { type Reason, whySilent, whyUnanswered } from '../story/why/holdup.ts';
-export { changesOf } from '../story/why/setback.ts';
+export { statusChangesOf } from '../story/why/setback.ts';
 
 // Figures
 

@@ -10,7 +10,7 @@ import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import { endOf } from '../core/sim/engine/script.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { type Line, withTimes } from '../core/sim/staging/lines.ts';
-import { dueOf, isSameLine, isUnresolved, sourceOf } from '../core/sim/staging/written.ts';
+import { isSameLine, isUnresolved, plannedTimeOf, sourceOf } from '../core/sim/staging/written.ts';
 import { settledRun } from '../story/go-on.ts';
 import { isAction } from '../story/origin.ts';
 
@@ -31,7 +31,7 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
   const faults = isSame(before.clients, scenario.clients) ? scenario.faults.filter(isNew(before.faults)) : [];
   const requests = scenario.workload.filter(isNew(before.workload));
   const times = faults.flatMap((fault) => {
-    if (isUnresolved(fault)) return dueOf(fault) ?? [];
+    if (isUnresolved(fault)) return plannedTimeOf(fault) ?? [];
     const end = endOf(fault);
     const isEnded =
       end !== undefined &&
@@ -43,7 +43,7 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
     const at = hit === undefined ? fault.at : run.trace.at(hit);
     return [at, end ?? at];
   });
-  times.push(...requests.flatMap((request) => dueOf(request) ?? []));
+  times.push(...requests.flatMap((request) => plannedTimeOf(request) ?? []));
   const at = Math.min(...times);
   const isByHand = faults.some(({ kind }) => kind === 'hold') || holdAt(scenario, at) !== undefined;
   if (times.length === 0 || isByHand || !isSame(before.processes, scenario.processes)) return undefined;

@@ -6,7 +6,7 @@ import { normalEdit } from '../core/scenario/normal.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../core/sim/protocol/options.ts';
-import { dueOf } from '../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../core/sim/staging/written.ts';
 import { extraRun, withoutFaults } from '../story/extra-run.ts';
 import { type Place, type Sample, samplePlaces } from '../story/map/sample-places.ts';
 import { impossible, tooCostly, trialOf, trialOfOutcome } from '../story/map/trial.ts';
@@ -44,7 +44,7 @@ export function tryMoves(run: Simulation, { index, places }: Moves, report?: Rep
   }
   const tryMove = ({ fault }: Moves['places'][number]) =>
     tryEdit(run, changeFault(index, fault), (moved) =>
-      compare(moved, dueOf(moved.scenario.faults[index] ?? fault) ?? 0),
+      compare(moved, plannedTimeOf(moved.scenario.faults[index] ?? fault) ?? 0),
     );
   return samplePlaces(places, tryMove, TRACK_LIMITS, report);
 }

@@ -9,12 +9,12 @@ import { currentChapter } from './chapter.ts';
 import { plannedRun } from './live.ts';
 import type { SessionStore } from './session/session.ts';
 import type { Session, SessionNow } from './session/state.ts';
-import { toldOf } from './telling.ts';
+import { narrationOf } from './telling.ts';
 
 /** A time whose part can be told now, and is missing or has grown. */
 export function untoldTime(state: SessionNow): TrueTime | undefined {
   const { simulation: run, isDragging } = state;
-  if (isDragging || currentChapter(state) === undefined || toldOf(state, run)?.hasFailed) return undefined;
+  if (isDragging || currentChapter(state) === undefined || narrationOf(state, run)?.hasFailed) return undefined;
   const { parts = [], wantedAt } = historyFor(state, run.scenario) ?? {};
   const cursor = Math.max(Math.floor(Math.min(state.cursor, run.reached)), 0);
   const missing = [Math.min(cursor, Math.max(plannedRun(state).reached, 0)), cursor, wantedAt ?? cursor].filter(
@@ -39,7 +39,7 @@ export function* tellHistory(session: SessionStore, at: TrueTime): Pieces {
       yield;
     }
   } catch (error) {
-    session.takeTold({ told: { ...toldOf(session.getState(), planned), run: planned, hasFailed: true } });
+    session.takeTold({ told: { ...narrationOf(session.getState(), planned), run: planned, hasFailed: true } });
     throw error;
   }
 }

@@ -9,7 +9,7 @@ import type { TrueTime } from '../core/model/scenario.ts';
 import { MAX_DURATION } from '../core/scenario/limits.ts';
 import { advance, dueAfterEnd, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import { timesOf } from '../core/sim/staging/lines.ts';
-import { isSameScenario, sourceOf, watchedUntil } from '../core/sim/staging/written.ts';
+import { isSameScenario, sourceOf, withLongerDuration } from '../core/sim/staging/written.ts';
 import { aftermathOf } from '../story/go-on.ts';
 import { roundedUp } from '../story/longer-run.ts';
 
@@ -89,5 +89,5 @@ export function stretchOf({ scenario }: Simulation): TrueTime {
 }
 
 function rewound(run: Simulation, at: TrueTime): Simulation {
-  return rewind(run, watchedUntil(run.scenario, roundedUp(at + Math.max(stretchOf(run), 1))))[0];
+  return rewind(run, withLongerDuration(run.scenario, roundedUp(at + Math.max(stretchOf(run), 1))))[0];
 }

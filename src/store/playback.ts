@@ -13,7 +13,7 @@ import { comesToRest, goesOn, isAtLimit, isPastEnd, longerRun, plannedRun, stret
 import { endOfPlaying, nextRest } from './session/moving.ts';
 import type { SessionStore } from './session/session.ts';
 import { isCatchingUp, isStopped, type SessionNow, shownRun } from './session/state.ts';
-import { isFarAhead, tellSession, wantedOf } from './telling.ts';
+import { isFarAhead, missingNarration, tellSession } from './telling.ts';
 import { firstEventAt, isAfterMoments, rateOf, readingMs } from './tempo.ts';
 
 /** The interface that playback drives. The page calls `move` in each frame, and `compute` in the scheduler's slices. */
@@ -59,19 +59,24 @@ export function sessionPlayer(session: SessionStore): Player {
     },
     needsComputing: () => {
       const state = session.getState();
-      if (needsRoom(state) || wantedOf(state) !== undefined || untoldTime(state) !== undefined) return true;
+      if (needsRoom(state) || missingNarration(state) !== undefined || untoldTime(state) !== undefined) return true;
       if (isRunning(state)) return shownRun(state).reached < computeUntil(state);
       return needsMoreTime(state) || (state.reference?.simulation.status === 'running' && !isStopped(state));
     },
     canWait: () => {
       const state = session.getState();
-      return isFarAhead(state) && !needsRoom(state) && wantedOf(state) === undefined && untoldTime(state) === undefined;
+      return (
+        isFarAhead(state) &&
+        !needsRoom(state) &&
+        missingNarration(state) === undefined &&
+        untoldTime(state) === undefined
+      );
     },
     compute: (ms) => {
       const state = session.getState();
-      const wanted = wantedOf(state);
+      const wanted = missingNarration(state);
       const untold = untoldTime(state);
-      if (needsRoom(state)) advance('room', () => makeRoom(session));
+      if (needsRoom(state)) advance('room', () => extendRunAfterEdit(session));
       else if (untold !== undefined) advance('history', () => tellHistory(session, untold));
       else if (wanted !== undefined) advance('telling', () => tellSession(session, wanted));
       else if (isRunning(state)) session.compute(computeUntil(state), ms);
@@ -90,7 +95,7 @@ function needsRoom(state: SessionNow): boolean {
 }
 
 /** Extends the finished run if the last edit needs more time, without adding an undo step. Another edit cancels it. */
-export function* makeRoom(session: SessionStore): Pieces {
+export function* extendRunAfterEdit(session: SessionStore): Pieces {
   const { lastEdit, hasTask, asks } = session.getState();
   const run = plannedRun(session.getState());
   // Do not extend a run that a lesson's question is about.

@@ -10,7 +10,7 @@ import { printDuration } from '../core/scenario/units.ts';
 import { runToEnd, type Simulation } from '../core/sim/engine/simulation.ts';
 import { unboundedUntil } from '../core/sim/network/network.ts';
 import { type Prompt, promptNamed, promptsOf, withUnlisted } from '../core/sim/protocol/runtime.ts';
-import { hitsMany } from '../core/sim/staging/written.ts';
+import { hitsAllOfKind } from '../core/sim/staging/written.ts';
 import type { StrokeLine } from '../core/sim/strokes/stroke-lines.ts';
 import {
   isSameSpot,
@@ -58,7 +58,7 @@ function redrawnLines(run: Simulation, { erased, stroke }: Redrawing): Lines {
   const leaving = [...strokes.filter(({ fault }) => erased.includes(fault)), ...(newStart ? fellows : [])];
   // A new line says when its message arrives, so it replaces a `delay` too.
   const isOldDelay = (line: Fault) =>
-    !hitsMany(line) &&
+    !hitsAllOfKind(line) &&
     line.kind === 'delay' &&
     leaving.some(({ send }) => send !== undefined && line.message === run.trace.address(send)) &&
     (line.copy ?? 1) === 1;

@@ -15,7 +15,7 @@ import { aimedAt } from '../core/sim/engine/script.ts';
 import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import { messagesIn, processesIn, startingAt, without } from '../core/sim/staging/lines.ts';
 import { readRole } from '../core/sim/staging/roles.ts';
-import { hasBegun, IT, staged, writtenOf } from '../core/sim/staging/written.ts';
+import { hasBegun, IT, toUnresolvedLine, writtenOf } from '../core/sim/staging/written.ts';
 import { momentOfInstant } from '../story/moments/moment.ts';
 import { isAction } from '../story/origin.ts';
 import { wordText } from '../story/staging/event-traits.ts';
@@ -65,7 +65,7 @@ export function following(run: Simulation, index: number, wanted: Following): Fa
   const fault = run.scenario.faults[index];
   const written = fault && rewritten(run, fault, wanted);
   if (fault === undefined || written === undefined || isSame(written, writtenOf(fault))) return undefined;
-  const next = staged(written, run.scenario);
+  const next = toUnresolvedLine(written, run.scenario);
   const normal = normalScenario(changeFault(index, next)(run.scenario), run.protocol);
   if (!normal.ok) return undefined;
   const at = aimedAt(fault) && wanted.event !== undefined ? run.trace.at(wanted.event) : fault.at;

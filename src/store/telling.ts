@@ -22,7 +22,7 @@ import type { Told } from './told.ts';
 import type { UndoEntry } from './undo.ts';
 
 /** The narration of `run`. undefined if the stored narration belongs to another run. */
-export function toldOf(state: Session, run: Simulation): Told | undefined {
+export function narrationOf(state: Session, run: Simulation): Told | undefined {
   return state.told?.run === plannedRun(state, run) ? state.told : undefined;
 }
 
@@ -30,10 +30,10 @@ export function toldOf(state: Session, run: Simulation): Told | undefined {
  * The parts of the narration to compute next; undefined: none for now. During a drag, only the outcome is computed, and
  * only if the playhead is at the end.
  */
-export function wantedOf(state: SessionNow): Wanted | undefined {
+export function missingNarration(state: SessionNow): Wanted | undefined {
   const run = plannedRun(state, state.draft);
   const cursor = Math.min(state.cursor, run.scenario.duration);
-  const told = toldOf(state, run);
+  const told = narrationOf(state, run);
   if (told?.hasFailed) return undefined;
   const hasEnded = run.status !== 'running';
   const outcome = hasEnded && told?.outcome === undefined && !isFarAhead(state);
@@ -57,7 +57,7 @@ export function isFarAhead(state: SessionNow): boolean {
 
 /** The answer to the last edit, if it has been computed. */
 export function answerIn(state: Session, run: Simulation): Answer | undefined {
-  const told = toldOf(state, run);
+  const told = narrationOf(state, run);
   const wanted = answerWanted(state);
   return wanted && told?.before === wanted.before ? told?.answer : undefined;
 }
@@ -72,7 +72,7 @@ export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
     const hasNext = wanted.chapterAt !== undefined || wanted.answer !== undefined;
     if (hasNext && !chapter && !answer && !isAtEnd(run, state.cursor)) return;
     const told = {
-      ...toldOf(state, run),
+      ...narrationOf(state, run),
       run,
       ...(outcome && { outcome }),
       ...(answer && { answer, ...wanted.answer }),
@@ -82,7 +82,7 @@ export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
   try {
     while (isSameScenario(shownRun(session.getState()).scenario, scenario) && !telling.next().done) yield;
   } catch (error) {
-    session.takeTold({ told: { ...toldOf(session.getState(), run), run, hasFailed: true } });
+    session.takeTold({ told: { ...narrationOf(session.getState(), run), run, hasFailed: true } });
     throw error;
   }
 }

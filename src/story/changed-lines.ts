@@ -10,7 +10,14 @@ import { requestText } from '../core/model/trace/operation-text.ts';
 import { aimedAt } from '../core/sim/engine/script.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { type Line, processesIn, timesOf, without } from '../core/sim/staging/lines.ts';
-import { dueOf, hitsMany, isSameLine, isUnresolved, writtenOf, writtenWithout } from '../core/sim/staging/written.ts';
+import {
+  hitsAllOfKind,
+  isSameLine,
+  isUnresolved,
+  plannedTimeOf,
+  writtenOf,
+  writtenWithout,
+} from '../core/sim/staging/written.ts';
 import { faultLabels } from './faults/fault-label.ts';
 import { linesIn } from './first-edit.ts';
 import { type PlacedMark, placedMarks } from './marks/placed-marks.ts';
@@ -72,7 +79,7 @@ export function displacedLines(
   const lines = [...faults.filter((_, index) => ownFaults.includes(index)), ...requests];
   const isWaiting = (line: Line) =>
     line.staged?.messages !== undefined &&
-    (dueOf(line) ?? 0) <= playhead &&
+    (plannedTimeOf(line) ?? 0) <= playhead &&
     (placeOf(before, line)?.at ?? playhead) >= playhead;
   return [
     ...lines.flatMap((line) => (isWaiting(line) ? [] : displaced(line, before, after))),
@@ -126,7 +133,7 @@ function placeOf(run: Simulation, line: Line, newcomers: readonly string[] = [])
   const isMoot = (id: number) => trace.kind(id) === 'moot' && trace.subject(id) === index && trace.word(id) === 'begin';
   if (aimedAt(line) === undefined) return { ...place, isMoot: trace.landmarks().some(isMoot) };
   const [send] = sendsHitBy(trace, index);
-  if (hitsMany(line)) return { ...place, isMoot: send === undefined, target: line.staged?.messages?.places };
+  if (hitsAllOfKind(line)) return { ...place, isMoot: send === undefined, target: line.staged?.messages?.places };
   if (send === undefined) return undefined;
   const word = trace.word(send);
   return {
@@ -162,7 +169,7 @@ function displacedMarks(before: Simulation, after: Simulation): readonly Change[
 
 /** A label for the line. If it is resolved, the label names the actual processes instead of the role or condition. */
 function labelOf(run: Run, line: Line): string {
-  const isPlain = !isUnresolved(line) && !hitsMany(line);
+  const isPlain = !isUnresolved(line) && !hitsAllOfKind(line);
   if ('kind' in line) return faultLabels(run.protocol, run.scenario)(isPlain ? without(line, 'staged') : line);
   return withNames(run, `${line.client}: ${requestText(line)}${line.via ? ` → ${line.via}` : ''}`);
 }

@@ -6,7 +6,7 @@ import { holdAt } from '../core/hand/play.ts';
 import type { Fault, Request, Scenario, TrueTime } from '../core/model/scenario.ts';
 import { editText } from '../core/scenario/text/edit-text.ts';
 import { parseExactText } from '../core/scenario/text/exact-text.ts';
-import { asMeant } from '../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../core/sim/define/runs.ts';
 import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../core/sim/protocol/presentation.ts';
@@ -97,7 +97,7 @@ export function galleryScenario(gallery: GalleryRun, protocol: Run['protocol']):
 /** With plain lines, as lessons and older links have it, and then as it is meant, if that differs. */
 const formsOf = memoize((source: Prepared, gallery: GalleryRun, protocol: Run['protocol']): readonly Scenario[] => {
   const edited = editText(gallery.text, 'edit' in source ? source.edit : []);
-  const texts = new Set(edited.ok ? [edited.value, asMeant(gallery, edited.value)] : []);
+  const texts = new Set(edited.ok ? [edited.value, textWithRolesAndConditions(gallery, edited.value)] : []);
   return [...texts].flatMap((text) => {
     const read = parseExactText(text, () => protocol);
     return read.ok ? read.value : [];

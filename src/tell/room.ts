@@ -17,7 +17,7 @@ import { advance, begin, passingWorld } from '../core/sim/engine/simulation.ts';
 import { without } from '../core/sim/staging/lines.ts';
 import { formNameOf } from '../draw/scene/form-name.ts';
 import { type Content, contentOf } from '../draw/scene/input/content.ts';
-import { recastNeeds } from '../draw/scene/needs/recast-needs.ts';
+import { adaptNeeds } from '../draw/scene/needs/recast-needs.ts';
 import { type SpaceNeeds, withEqualCards } from '../draw/scene/needs/space-needs.ts';
 import { startNeeds } from '../draw/scene/needs/start-needs.ts';
 import type { FormOf } from '../draw/scene/picture.ts';
@@ -49,7 +49,7 @@ const roomFrom = memoize(
   (formOf: FormOf, model: Subject, figure: string, kept: KeptRoom | undefined, isPrepared: boolean): SpaceNeeds => {
     const start = startOf(model, figure);
     if (kept === undefined) return startNeeds(formOf, start);
-    const needs = recastNeeds(formOf, keptNeeds(kept), start);
+    const needs = adaptNeeds(formOf, keptNeeds(kept), start);
     return isPrepared ? needs : withEqualCards(needs);
   },
   (formOf, { scenario, protocol }, figure, kept, isPrepared) => [

@@ -5,7 +5,7 @@ import { sameGalleryRun } from '../../src/app/document/catalog/same-gallery-run.
 import { applyChange, isApplied, reversed } from '../../src/app/tools/guide/change.ts';
 import { galleryTries, isAsWritten } from '../../src/app/tools/guide/tries.ts';
 import { editText } from '../../src/core/scenario/text/edit-text.ts';
-import { asMeant } from '../../src/core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../src/core/sim/define/runs.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
@@ -41,12 +41,14 @@ describe.each(protocols)('$id', (protocol) => {
   it('has the same traces with plain lines, also after each try', () => {
     for (const one of [...gallery, ...failures])
       for (const text of [one.text, ...one.tries.map(({ edit }) => editText(one.text, edit).value)])
-        expect(traceHash(runText(asMeant(one, text)).trace), text).toBe(traceHash(runText(text).trace));
+        expect(traceHash(runText(textWithRolesAndConditions(one, text)).trace), text).toBe(
+          traceHash(runText(text).trace),
+        );
   });
 
   it.each([...gallery, ...failures])('$path hits the same, with the same result, on other seeds and delays', (one) => {
     const name = `${protocol.id}/${one.path}`;
-    const run = runText(asMeant(one));
+    const run = runText(textWithRolesAndConditions(one));
     for (const scenario of variantsOf(run.scenario, FIRST_SEED, sampled(casesPerProtocol(6)))) {
       const other = runToEnd(scenario, protocol);
       const label = `seed ${scenario.seed}, delay ${scenario.network.delay}`;

@@ -8,7 +8,7 @@ import { eventOf } from '../../src/core/scenario/query/find-events.ts';
 import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { staged } from '../../src/core/sim/staging/written.ts';
+import { toUnresolvedLine } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, changeFault } from '../../src/store/edits.ts';
 import { eventFor, following } from '../../src/store/stage-edit.ts';
@@ -46,7 +46,7 @@ describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => 
       const condition = conditionFor(run, event);
       if (condition === undefined) continue;
       checked.add('conditions');
-      const probe = staged({ line: { kind: 'crash', process: 'it', at: 0 }, condition }, run.scenario);
+      const probe = toUnresolvedLine({ line: { kind: 'crash', process: 'it', at: 0 }, condition }, run.scenario);
       const { faults } = runToEnd(addFault(probe)(run.scenario), protocol).scenario;
       expect(faults.at(-1).staged.met?.event, condition).toBe(event);
     }

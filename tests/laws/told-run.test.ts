@@ -6,7 +6,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../src/draw/scene/forms.ts';
-import { makeRoom, sessionPlayer } from '../../src/store/playback.ts';
+import { extendRunAfterEdit, sessionPlayer } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session/session.ts';
 import { measureDetail } from '../../src/tell/measure-scene.ts';
 import { tellRun } from '../../src/tell/tell-run.ts';
@@ -31,7 +31,7 @@ function clicked({ before, run }, protocol = before.protocol) {
   settle();
   session.edit((scenario) => ({ ...scenario, faults: run.scenario.faults }), 'click');
   session.compute(Infinity, Infinity);
-  atOnce(makeRoom(session));
+  atOnce(extendRunAfterEdit(session));
   settle();
   return session.getState();
 }

@@ -11,7 +11,7 @@ import { sendsHitBy } from '../../src/core/model/trace/fault-hits.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { printFaultLine, printOperation } from '../../src/core/scenario/text/print.ts';
 import { begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { dueOf, hasBegun, watchedUntil } from '../../src/core/sim/staging/written.ts';
+import { hasBegun, plannedTimeOf, withLongerDuration } from '../../src/core/sim/staging/written.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
 import { editMoment } from '../../src/store/edit-moment.ts';
 import { runAfterEdit } from '../../src/store/follow-edit.ts';
@@ -83,7 +83,7 @@ function pressedAt(run, action, cursor, name) {
   // A new client starts at time 0.
   if (scenario.clients.length === run.scenario.clients.length) expect(past(next).join(), name).toBe(past(run).join());
   const requests = next.scenario.workload.slice(run.scenario.workload.length).filter(({ when }) => 'at' in when);
-  for (const request of requests) expect(dueOf(request), name).toBe(point.at);
+  for (const request of requests) expect(plannedTimeOf(request), name).toBe(point.at);
   const faults = [...next.scenario.faults.entries()].slice(run.scenario.faults.length).map(([index, fault]) => {
     const [hit] = sendsHitBy(next.trace, index);
     const at = fault.staged?.messages ? hit && next.trace.at(hit) : hasBegun(fault) ? fault.at : undefined;
@@ -164,7 +164,7 @@ describe.each(protocols.filter(hasTopic))('the controls of $id', (protocol) => {
   it('each action happens now, waits in view, or says why not: at the start, in the middle, at the end and after it', () => {
     const run = topicRun();
     const { duration } = run.scenario;
-    const longer = runToEnd(watchedUntil(run.scenario, 2 * duration), protocol);
+    const longer = runToEnd(withLongerDuration(run.scenario, 2 * duration), protocol);
     for (const action of protocol.controls(run.scenario).actions)
       for (const share of [0, 0.5, 1, 1.5]) {
         const name = `${protocol.id}: ${titleOfAction(run, action)} at ${share * duration}`;

@@ -3,7 +3,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, setTitle } from '../../src/store/edits.ts';
-import { makeRoom } from '../../src/store/playback.ts';
+import { extendRunAfterEdit } from '../../src/store/playback.ts';
 import { createSession, NO_SURROUNDINGS } from '../../src/store/session/session.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
@@ -17,7 +17,7 @@ function edit(change, session = createSession(START.scenario, START.protocol), i
   session.surround({ ...NO_SURROUNDINGS, hasTask: isTask });
   session.edit(change, 'edit');
   session.compute(Infinity, Infinity);
-  atOnce(makeRoom(session));
+  atOnce(extendRunAfterEdit(session));
   return { session, run: session.getState().simulation };
 }
 

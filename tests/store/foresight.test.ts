@@ -3,7 +3,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { startingAt } from '../../src/core/sim/staging/lines.ts';
 import { changeFault } from '../../src/store/edits.ts';
 import { outcomeAfter, tryMoves, trySettings } from '../../src/store/foresight.ts';
-import { makeRoom } from '../../src/store/playback.ts';
+import { extendRunAfterEdit } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session/session.ts';
 import { effectOfFaults } from '../../src/story/answer/effect.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
@@ -23,7 +23,7 @@ it('foresees the effect and the outcome that a dropped fault then has, also wher
     session.edit(changeFault(0, fault), 'move');
     const foreseen = atOnce(outcomeAfter(run, session.getState().simulation.scenario));
     session.compute(Infinity, Infinity);
-    atOnce(makeRoom(session));
+    atOnce(extendRunAfterEdit(session));
     expect(atOnce(effectOfFaults(session.getState().simulation, [0])).difference).toBe(difference);
     const { brief, result } = outcomeOf(session.getState().simulation);
     expect(structuredClone(foreseen), 'as a worker sends it').toEqual({ brief: String(brief), result });

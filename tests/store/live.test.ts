@@ -3,10 +3,10 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { currentChapter } from '../../src/store/chapter.ts';
 import { addFault } from '../../src/store/edits.ts';
 import { awaitsUser, isPastEnd, plannedRun } from '../../src/store/live.ts';
-import { makeRoom } from '../../src/store/playback.ts';
+import { extendRunAfterEdit } from '../../src/store/playback.ts';
 import { NO_SURROUNDINGS } from '../../src/store/session/session.ts';
 import { stepMoment } from '../../src/store/stepping.ts';
-import { toldOf } from '../../src/store/telling.ts';
+import { narrationOf } from '../../src/store/telling.ts';
 import { newsAt, statusAt } from '../../src/story/moments/status.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { runText } from '../support/gallery-run.ts';
@@ -48,7 +48,7 @@ describe('a system with timers', () => {
     const after = play(15 * 60);
     expect(after.simulation.scenario.duration).toBeGreaterThan(20_000_000);
     expect(currentChapter(after)).toBe(currentChapter(before));
-    expect(toldOf(after, after.simulation)).toBe(before.told);
+    expect(narrationOf(after, after.simulation)).toBe(before.told);
     atOnce(stepMoment(session, -1));
     expect(session.getState().cursor).toBe(1_000_000);
   });
@@ -91,7 +91,7 @@ describe('an edit past the end', () => {
     const at = Math.ceil(session.getState().cursor);
     session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'crash', { actsAt: at });
     compute();
-    atOnce(makeRoom(session));
+    atOnce(extendRunAfterEdit(session));
     return { ...live, at };
   }
 

@@ -6,7 +6,7 @@ import { addFault } from '../../src/store/edits.ts';
 import { editTitle } from '../../src/store/name-edits.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session/session.ts';
-import { answeredStep, answerIn, answerWanted, wantedOf } from '../../src/store/telling.ts';
+import { answeredStep, answerIn, answerWanted, missingNarration } from '../../src/store/telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { shownTitle } from '../../src/story/title.ts';
@@ -109,6 +109,6 @@ describe('a long run that plays', () => {
     expect(session.getState().simulation.status).toBe('finished');
     expect(session.getState().told.outcome).toBeUndefined();
     session.pause();
-    expect(wantedOf(session.getState())).toEqual({ outcome: true });
+    expect(missingNarration(session.getState())).toEqual({ outcome: true });
   });
 });

@@ -1,5 +1,6 @@
+import type { RunReading } from '../../src/core/scenario/query/ask.ts';
 import { choiceId } from '../../src/teach/lesson/ids.ts';
-import type { Question, RunReading } from '../../src/teach/lesson/lesson.ts';
+import type { Question } from '../../src/teach/lesson/lesson.ts';
 
 /** All that can be answered to a question on this run. */
 export function answersTo(question: Question, { trace }: RunReading): readonly string[] {

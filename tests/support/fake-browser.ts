@@ -31,7 +31,7 @@ export async function load(tab: Tab, type = 'reload') {
     edit: async (title: string) => {
       lookAt(tab);
       session.edit(setTitle(title), 'rename');
-      await keeping.keepRuns();
+      await keeping.flushUnsavedRuns();
       // What waits for a quiet moment is written before another tab is looked at.
       tab.fire('pagehide');
     },
@@ -40,7 +40,7 @@ export async function load(tab: Tab, type = 'reload') {
       goTo(tab, hash);
       await address.openAddress(false);
     },
-    saved: () => keeping.keepRuns().then(allRuns),
+    saved: () => keeping.flushUnsavedRuns().then(allRuns),
     kept: async () => (await allRuns()).map(({ title }) => title),
   };
 }

@@ -1,7 +1,7 @@
 /** Runs for tests: from a scenario text, or from the gallery by `protocol/path`. */
 
 import { present } from '../../src/core/base/assert.ts';
-import { asMeant } from '../../src/core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../src/core/sim/define/runs.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../src/core/sim/protocol/presentation.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
@@ -28,7 +28,7 @@ export function galleryOf(id: string) {
 
 /** A run of the gallery by `protocol/path`, as the page opens it. It is computed once: tests only read it. */
 export function galleryRun(name: string): Simulation {
-  const known = runs.get(name) ?? runText(asMeant(present(findGalleryRun(name), `run ${name}`)));
+  const known = runs.get(name) ?? runText(textWithRolesAndConditions(present(findGalleryRun(name), `run ${name}`)));
   runs.set(name, known);
   return known;
 }

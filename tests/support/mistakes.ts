@@ -40,9 +40,10 @@ export function objectionTo(scenario: Scenario | undefined, protocol: ProtocolDe
 export async function unbrokenClaims(protocol: ProtocolDefinition, galleryRuns: readonly Simulation[]) {
   const unbroken = new Set(protocol.monitors.map(({ id }) => id));
   const kept = (await loadMistakeRuns(protocol)).values().map((one) => runToEnd(one, protocol));
-  for (const { verdicts } of Iterator.concat(galleryRuns, kept)) {
-    for (const { claim, holds } of verdicts) if (holds === false) unbroken.delete(claim);
-    if (unbroken.size === 0) break;
-  }
+  for (const runs of [galleryRuns, kept])
+    for (const { verdicts } of runs) {
+      for (const { claim, holds } of verdicts) if (holds === false) unbroken.delete(claim);
+      if (unbroken.size === 0) return [];
+    }
   return [...unbroken];
 }

@@ -123,7 +123,7 @@ export async function loadPresses() {
       compute();
       const now = session.getState();
       isEdited = now.past.length > past.length;
-      if (now.lastEdit?.needsRoom) app.atOnce(app.makeRoom(session));
+      if (now.lastEdit?.needsRoom) app.atOnce(app.extendRunAfterEdit(session));
       compute();
       return isEdited ? meant : undefined;
     },

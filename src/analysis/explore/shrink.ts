@@ -11,7 +11,7 @@ import { namesOf } from '../../core/scenario/validate/cast.ts';
 import { asWritten, restaged } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { startingAt, timesOf } from '../../core/sim/staging/lines.ts';
-import { dueOf, isUnresolved } from '../../core/sim/staging/written.ts';
+import { isUnresolved, plannedTimeOf } from '../../core/sim/staging/written.ts';
 import { isAllowed } from './space.ts';
 import { type Found, type Hit, hitIn, isGoal, type Target } from './target.ts';
 
@@ -156,7 +156,7 @@ const shorter: Strategy = function* ({ scenario, hit }) {
 
 /** Removes idle time at the start by shifting all times earlier. */
 const earlier: Strategy = function* ({ scenario }) {
-  const begins = [...scenario.faults, ...scenario.workload].flatMap((line) => dueOf(line) ?? []);
+  const begins = [...scenario.faults, ...scenario.workload].flatMap((line) => plannedTimeOf(line) ?? []);
   const least = Math.min(...begins);
   if (!Number.isFinite(least)) return;
   for (const by of [least, least / 2, least / 4].map((time) => Math.floor(time / GRIDS[1]) * GRIDS[1])) {
@@ -237,7 +237,7 @@ const halved: Strategy = function* ({ scenario, hit }) {
 };
 
 const nothingAfterHit: Strategy = function* ({ scenario, hit }) {
-  const isInTime = (line: Fault | Request) => (dueOf(line) ?? 0) <= hit.at;
+  const isInTime = (line: Fault | Request) => (plannedTimeOf(line) ?? 0) <= hit.at;
   yield { ...scenario, faults: scenario.faults.filter(isInTime), workload: scenario.workload.filter(isInTime) };
 };
 

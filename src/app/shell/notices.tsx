@@ -10,7 +10,7 @@ import { extra } from '../../views/ui/lazy.tsx';
 import { useTimeout } from '../../views/ui/use-timeout.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { Button } from '../base/controls/button.tsx';
-import { useIsStory, useOpen } from '../document/open/open.ts';
+import { useIsNarratedByLesson, useOpen } from '../document/open/open.ts';
 import { session, useSession } from '../document/session/session.ts';
 import { useFindings } from '../document/session/use-findings.ts';
 import styles from './notices.module.css';
@@ -37,7 +37,7 @@ export function Notices() {
   useTimeout(notice !== undefined && SHOWN_MS, () => setHidden(notice), [notice]);
   const isPresented = useOpen((state) => state.isPresenting);
   const isRecorded = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
-  const isStory = useIsStory();
+  const isStory = useIsNarratedByLesson();
   // These modes have their own undo button, and a notice must not cover their picture.
   const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
   const shown =

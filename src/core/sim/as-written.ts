@@ -3,7 +3,7 @@
 import { isSame } from '../base/is-same.ts';
 import type { Fault, Request, Scenario } from '../model/scenario.ts';
 import { type Line, processesIn, startingAt, timesOf, without } from './staging/lines.ts';
-import { hasStaged, isUnresolved, staged, UNRESOLVED, writtenOf } from './staging/written.ts';
+import { hasStaged, isUnresolved, toUnresolvedLine, UNRESOLVED, writtenOf } from './staging/written.ts';
 
 /**
  * The plain fields hold the written times, roles and kinds of message. Only a line with a condition is still
@@ -20,7 +20,7 @@ export function asWritten(scenario: Scenario): Scenario {
 }
 
 export function restaged(written: Scenario): Scenario {
-  return withLines(written, (line) => staged(writtenOf(line), written));
+  return withLines(written, (line) => toUnresolvedLine(writtenOf(line), written));
 }
 
 export function editWritten(scenario: Scenario, edit: (written: Scenario) => Scenario): Scenario {

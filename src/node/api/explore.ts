@@ -1,6 +1,6 @@
 /** Searches seeds and faults for a run that shows a target, and shrinks that run. */
 
-import { isAboutChange, keptFor } from '../../analysis/explore/breaking/bases.ts';
+import { canUseOtherScenario, counterexamplesFor } from '../../analysis/explore/breaking/bases.ts';
 import { RANK } from '../../analysis/explore/breaking/blame.ts';
 import { NOT_BEGUN, shortRun } from '../../analysis/explore/breaking/search.ts';
 import type { Search } from '../../analysis/explore/search.ts';
@@ -49,9 +49,13 @@ export async function exploreScenario(
   const threads = readWorkers(options.workers);
   const targets = readTargets(options, protocol);
   const isForGoal = isGoal(targets, protocol);
-  const isOfChange = isAboutChange(base, targets) && RESTRICTIONS.every((name) => options[name] === undefined);
+  const isOfChange = canUseOtherScenario(base, targets) && RESTRICTIONS.every((name) => options[name] === undefined);
   const triesOwn = isForGoal && options.seeds === undefined && seconds === undefined;
-  const first = isOfChange ? [base, ...keptFor(base, await loadMistakeRuns(protocol))] : triesOwn ? [base] : [];
+  const first = isOfChange
+    ? [base, ...counterexamplesFor(base, await loadMistakeRuns(protocol))]
+    : triesOwn
+      ? [base]
+      : [];
   const search = { base, first, protocol, targets, space: readSpace(options, opened), shard: readShard(options.shard) };
   if (isForGoal && misfitOf(protocol) !== undefined) return null;
   const share = isOfChange && options.find === undefined ? SHARE_OF_CHANGE : 0;

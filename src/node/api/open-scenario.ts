@@ -9,7 +9,7 @@ import { decodeLink, isLink, remarksOn } from '../../core/scenario/link/read-lin
 import { repairPath } from '../../core/scenario/repair/repair-link.ts';
 import type { Warn } from '../../core/scenario/text/exact-text.ts';
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
-import { asMeant } from '../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { kindOf } from '../../interop/file-kind.ts';
@@ -68,7 +68,7 @@ export async function openLink(address: string, warn?: Warn): Promise<Opened> {
 /** The page names a gallery run's faults by role and event, so that they keep their meaning with other seeds. */
 export async function asOnPage(opened: Opened): Promise<Opened> {
   const run = galleryRunOf(opened);
-  return run === undefined ? opened : openText(asMeant(run));
+  return run === undefined ? opened : openText(textWithRolesAndConditions(run));
 }
 
 export function galleryRunOf({ protocol, galleryPath }: Opened) {

@@ -7,7 +7,7 @@ import { famousFailures, titleOf } from '#strings/shell.ts';
 import { assert, present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { firstSentences } from '../../core/base/words.ts';
-import { asMeant } from '../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../core/sim/define/runs.ts';
 import { passingWorld, runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
@@ -182,7 +182,12 @@ export function pageOfManual(name: string): PageContent {
 }
 
 async function pictured(run: GalleryRun): Promise<PicturedRun> {
-  return { simulation: computed(await openText(asMeant(run))), figure: run.view, at: 0, shows: run.shows };
+  return {
+    simulation: computed(await openText(textWithRolesAndConditions(run))),
+    figure: run.view,
+    at: 0,
+    shows: run.shows,
+  };
 }
 
 function computed({ scenario, protocol }: Pick<Opened, 'scenario' | 'protocol'>): Simulation {

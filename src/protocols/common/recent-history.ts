@@ -1,6 +1,6 @@
 /** What has lately happened to one process, for the sentences about it. */
 
-import { changesOf, type EventId, eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../toolkit.ts';
+import { type EventId, eventsOfKind, type ProcessId, statusChangesOf, type Trace, type TrueTime } from '../toolkit.ts';
 import { triggerOf } from './past-events.ts';
 
 export function isCausedByTimer(trace: Trace, event: EventId, timer: string): boolean {
@@ -25,7 +25,7 @@ export function isDownAtEnd(trace: Trace, process: ProcessId): boolean {
 
 /** Whether the process has crashed, or restarted, after the event. */
 export function hasSince(trace: Trace, process: ProcessId, kind: 'crash' | 'restart', event: EventId): boolean {
-  return changesOf(trace, trace.lanes.indexOf(process)).some((id) => id > event && trace.kind(id) === kind);
+  return statusChangesOf(trace, trace.lanes.indexOf(process)).some((id) => id > event && trace.kind(id) === kind);
 }
 
 /** Whether a pause of the process ends in the trace's last instant. */
@@ -38,7 +38,7 @@ export function hasJustResumed(trace: Trace, process: ProcessId | undefined): bo
 
 /** For a message that outlives its sender: " before it crashed", " before its pause", or nothing if the sender runs. */
 export function beforeStop(trace: Trace, sender: ProcessId): string {
-  const change = changesOf(trace, trace.lanes.indexOf(sender)).at(-1);
+  const change = statusChangesOf(trace, trace.lanes.indexOf(sender)).at(-1);
   const last = change !== undefined && trace.kind(change);
   return last === 'crash' ? ' before it crashed' : last === 'pause' ? ' before its pause' : '';
 }

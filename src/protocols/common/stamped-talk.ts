@@ -141,7 +141,7 @@ type Words = Pick<
 >;
 type ClaimsAndChecks = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds' | 'tolerance'>;
 
-export function talkingProtocol<Value extends ClockValue>(
+export function logicalClockProtocol<Value extends ClockValue>(
   clock: ClockRules<Value>,
   spec: Words & ClaimsAndChecks,
 ): ProtocolDefinition {

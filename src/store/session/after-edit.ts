@@ -51,7 +51,7 @@ export function waitsForTeacher({ isStepwise, asks, simulation, cursor }: Sessio
  * Where the playhead goes after an edit in a presentation: back to the start of the edit if that is in the past, and
  * never forward.
  */
-export function beforeEdit(state: SessionData, { before, cursor }: Edited): TrueTime {
+export function cursorForPresentedEdit(state: SessionData, { before, cursor }: Edited): TrueTime {
   return Math.min(cursor, startOfEdit(before, shownRun(state)));
 }
 

@@ -18,7 +18,7 @@ import { refusalText } from '../refusal.ts';
 import { afterEdit, type StepOptions } from '../undo.ts';
 import { mayHide } from './hidden-result.ts';
 import { seek } from './moving.ts';
-import { begun, computeEagerly, NOTHING_SELECTED, openedAt, type Subject } from './opening.ts';
+import { beginEagerly, computeEagerly, NOTHING_SELECTED, openedAt, type Subject } from './opening.ts';
 import { type Change, type SessionData, shownRun } from './state.ts';
 
 export interface EditOptions extends Omit<StepOptions, 'pressed'> {
@@ -158,7 +158,7 @@ export function replace(
   options: StepOptions & { readonly at?: TrueTime },
 ): Change {
   const { at = state.cursor, lineage = newLineage() } = options;
-  const opened = openedAt(begun(state, run, at), at);
+  const opened = openedAt(beginEagerly(state, run, at), at);
   return {
     ...opened,
     speed: state.speed,

@@ -26,7 +26,7 @@ export function computeEagerly(
   return advanceFor(run, Math.min(until, run.scenario.duration), ms, stopwatch);
 }
 
-export function begun(state: SessionData, { scenario, protocol }: Subject, at: TrueTime): Simulation {
+export function beginEagerly(state: SessionData, { scenario, protocol }: Subject, at: TrueTime): Simulation {
   const end = state.stopwatch() + EAGER_MS;
   const run = begin(scenario, protocol);
   return computeEagerly(state, run, at + FIRST_VIEW, end - state.stopwatch());

@@ -11,12 +11,12 @@ import { referenceOf, restoreReference } from '../what-if.ts';
 import { cursorBeforeEdit, drag, edit, isPressAtPlayhead, replace, revise } from './editing.ts';
 import { change, chart } from './events.ts';
 import { seek } from './moving.ts';
-import { begun, openedAt } from './opening.ts';
+import { beginEagerly, openedAt } from './opening.ts';
 import type { SessionData } from './state.ts';
 import { returnTime, takeStep } from './undoing.ts';
 
 const open = change<'open'>((state, { run, at, shows, recording }) => ({
-  ...openedAt('trace' in run ? run : begun(state, run, at), at, shows),
+  ...openedAt('trace' in run ? run : beginEagerly(state, run, at), at, shows),
   recording,
   opening: state.opening + 1,
 }));

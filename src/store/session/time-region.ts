@@ -6,7 +6,7 @@
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { following } from '../../story/view/view.ts';
 import { plannedRun } from '../live.ts';
-import { beforeEdit, type Edited, mayPlayUnasked, playsFrom, waitsForTeacher } from './after-edit.ts';
+import { cursorForPresentedEdit, type Edited, mayPlayUnasked, playsFrom, waitsForTeacher } from './after-edit.ts';
 import { change, chart, type On } from './events.ts';
 import { arrive, beforePlaying, endNotice, pausesAt, restsAt, seek, stopComputing } from './moving.ts';
 import { type Change, type SessionData, shownRun } from './state.ts';
@@ -48,7 +48,7 @@ const waitForTeacher = {
     'edited' | 'dragged'
   >,
   target: '#byUser',
-  actions: change<'edited' | 'dragged'>((state, event) => seek(state, beforeEdit(state, event))),
+  actions: change<'edited' | 'dragged'>((state, event) => seek(state, cursorForPresentedEdit(state, event))),
 } as const;
 
 export const timeRegion = chart.createStateConfig({

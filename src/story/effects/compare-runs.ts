@@ -195,7 +195,7 @@ function ofUndone(now: Account, other: Account): Finding | undefined {
 }
 
 function hasLateJob({ undone, jobs }: Entry): boolean {
-  return [...undone.keys()].some((key) => jobs.get(key)?.status === 'done');
+  return undone.keys().some((key) => jobs.get(key)?.status === 'done');
 }
 
 /** The main change of this kind, which shows in the run of `account`. */

@@ -1,6 +1,6 @@
 /** Classifies faults by their target and by whether they have a duration. */
 import type { Fault, FaultKind } from '../../core/model/scenario.ts';
-import { hitsMany } from '../../core/sim/staging/written.ts';
+import { hitsAllOfKind } from '../../core/sim/staging/written.ts';
 
 /** The kind of target, which determines the fault's colour. */
 export type FaultGroup = 'network' | 'process' | 'clock' | 'lie';
@@ -50,5 +50,5 @@ const LASTING: ReadonlySet<FaultKind> = new Set([
 
 /** Whether the fault has a length. */
 export function isLasting(fault: Fault): fault is LastingFault {
-  return LASTING.has(fault.kind) || hitsMany(fault);
+  return LASTING.has(fault.kind) || hitsAllOfKind(fault);
 }

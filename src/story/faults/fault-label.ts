@@ -7,7 +7,7 @@ import { exactLength, lengthText, timeText } from '../../core/base/words.ts';
 import type { Fault, ProcessOrAll } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { startingAt } from '../../core/sim/staging/lines.ts';
-import { dueOf, hasBegun } from '../../core/sim/staging/written.ts';
+import { hasBegun, plannedTimeOf } from '../../core/sim/staging/written.ts';
 import { withLabels } from '../message-labels.ts';
 import { type NamedRun, withNames } from '../names.ts';
 import { type PromptTitle, promptTitles } from '../prompt-titles.ts';
@@ -90,7 +90,7 @@ export function describeFault(fault: Fault, { accidents = {} }: Pick<ProtocolDef
 
 /** With its time, as read aloud: `S4 is paused, from 3.000 s to 5.500 s`. */
 export function announceFault(fault: Fault, label: FaultLabel = describeFault): string {
-  const at = hasBegun(fault) ? fault.at : dueOf(fault);
+  const at = hasBegun(fault) ? fault.at : plannedTimeOf(fault);
   return at === undefined ? label(fault) : `${label(fault)}, ${spanText(startingAt(fault, at))}`;
 }
 

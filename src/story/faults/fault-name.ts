@@ -9,7 +9,7 @@ import { findSend } from '../../core/model/trace/find-send.ts';
 import { requestText } from '../../core/model/trace/operation-text.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { without } from '../../core/sim/staging/lines.ts';
-import { hasBegun, hitsMany } from '../../core/sim/staging/written.ts';
+import { hasBegun, hitsAllOfKind } from '../../core/sim/staging/written.ts';
 import { withNames } from '../names.ts';
 import { isAction } from '../origin.ts';
 import { labelOfMessage, timerWords } from '../path/message-words.ts';
@@ -54,7 +54,7 @@ function ownName(run: Simulation, fault: Fault): string | undefined {
   }
   if (fault.kind === 'crash') return titles.crashes(fault.process);
   if (fault.kind === 'trigger') return strings.firesEarly(timerWords(run, fault.timer), fault.process);
-  const send = 'message' in fault && !hitsMany(fault) ? findSend(run.trace, fault.message) : undefined;
+  const send = 'message' in fault && !hitsAllOfKind(fault) ? findSend(run.trace, fault.message) : undefined;
   if (send === undefined) return undefined;
   const message = String(labelOfMessage(run, send));
   if (fault.kind === 'delay') return strings.isLate(message, lengthText(fault.by));

@@ -10,7 +10,7 @@ import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { ordinalIn } from '../../core/sim/selection/selection.ts';
 import { messagesIn, processesIn, startingAt, withProcesses } from '../../core/sim/staging/lines.ts';
 import { readRole } from '../../core/sim/staging/roles.ts';
-import { hasBegun, hitsMany, IT, UNRESOLVED, withoutIt } from '../../core/sim/staging/written.ts';
+import { hasBegun, hitsAllOfKind, IT, UNRESOLVED, withoutIt } from '../../core/sim/staging/written.ts';
 import { type Awaited, awaitedBy, NOUNS } from './awaited-event.ts';
 
 export type Labelling = Partial<Pick<ProtocolDefinition, 'roles' | 'caption' | 'stepLabels'>>;
@@ -29,7 +29,7 @@ export function stagedLabel(
 ): string {
   const { line, condition, met, isHit } = staging;
   const messages = messagesIn(withoutIt(line, met));
-  if (messages !== undefined && isHit && !hitsMany(fault)) return describe(fault);
+  if (messages !== undefined && isHit && !hitsAllOfKind(fault)) return describe(fault);
   const awaited = condition === undefined || met ? undefined : awaitedBy(condition, protocol);
   const words = awaited
     ? ofWaiting(fault, line, awaited, describe)
@@ -65,7 +65,9 @@ function ofMessages(fault: Fault, messages: string): string {
   const words = inReadingOrder(messages).replace(/(\w+)\.length([>=])0\b/g, (_, list, by) =>
     (by === '>' ? strings.having : strings.lacking)(list),
   );
-  const which = hitsMany(fault) ? strings.every(words) : words.replace(/^first (.*)/, (_, rest) => strings.next(rest));
+  const which = hitsAllOfKind(fault)
+    ? strings.every(words)
+    : words.replace(/^first (.*)/, (_, rest) => strings.next(rest));
   if (fault.kind === 'delay') return strings.delayed(lengthText(fault.by), which);
   return (fault.kind === 'drop' ? strings.dropped : strings.duplicated)(which);
 }

@@ -11,7 +11,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { hitsMany } from '../../core/sim/staging/written.ts';
+import { hitsAllOfKind } from '../../core/sim/staging/written.ts';
 import { type FaultOccurrence, faultOccurrences, isLostTo } from '../moments/fault-occurrences.ts';
 import { processesIn } from '../moments/labels.ts';
 import { type FaultWords, tellFault } from '../moments/tell-fault.ts';
@@ -45,7 +45,7 @@ export function faultFacts(run: Simulation): readonly Fact[] {
       stop: trace.at(event),
       growth: (at) => {
         const count = partitionPoint(costs.length, (index) => (costs[index] ?? 0) <= at);
-        const tellCost = hitsMany(fault)
+        const tellCost = hitsAllOfKind(fault)
           ? strings.messagesHit
           : fault.kind === 'crash'
             ? strings.lostAtIt
@@ -69,7 +69,7 @@ function lossTimesOf(
   uncounted: Set<EventId>,
 ): { readonly costs?: readonly TrueTime[]; readonly firstLeftOut?: TrueTime | undefined } {
   const timesOf = (events: readonly EventId[] = []) => events.map((id) => trace.at(id));
-  if (hitsMany(fault)) return { costs: timesOf(sendsHitBy(trace, index)) };
+  if (hitsAllOfKind(fault)) return { costs: timesOf(sendsHitBy(trace, index)) };
   if (!['crash', 'cut', 'partition', 'isolate'].includes(fault.kind)) return {};
   const lost = [...uncounted].filter(isLostTo(trace, fault));
   for (const id of lost) uncounted.delete(id);

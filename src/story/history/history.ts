@@ -13,7 +13,7 @@ import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
 import { processesIn } from '../moments/labels.ts';
 import { type Moment, momentOfEvent } from '../moments/moment.ts';
 import { factsOf, inOrder } from './facts.ts';
-import type { Fact, Growth, RowKind } from './row.ts';
+import type { Fact, RowKind, RowProgress } from './row.ts';
 
 /** A history row, independent of the playhead. */
 export interface Row extends Omit<Fact, 'tells' | 'stop'> {
@@ -35,7 +35,7 @@ export interface Step {
 }
 
 /** A row as it stands at the playhead. */
-export interface ShownRow extends Omit<Row, 'growth' | 'repeats'>, Growth {
+export interface ShownRow extends Omit<Row, 'growth' | 'repeats'>, RowProgress {
   /** A lower bound on how often this has happened. A repeat is missed if a more important event shares its instant. */
   readonly times: number;
   /** The sentence above the picture is about this row. */
@@ -47,7 +47,7 @@ export function historyOf(run: Simulation, moments: readonly Moment[]): readonly
   const facts = factsOf(run).filter(({ at }) => !isSkipped(run, at));
   const momentsByFact = Map.groupBy(
     moments.filter(({ event }) => event !== undefined),
-    (moment) => homeOf(run, moment, facts),
+    (moment) => factOfMoment(run, moment, facts),
   );
   const news = (momentsByFact.get(undefined) ?? []).map((moment) => newsRow(run, moment));
   return joinedRepeats(
@@ -94,7 +94,7 @@ export function historyUpTo(rows: readonly Row[], at: TrueTime, process?: Proces
  * The fact that a moment belongs to, because it repeats the fact or is a routine step of it. Undefined if the moment
  * needs its own row.
  */
-function homeOf(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
+function factOfMoment(run: Simulation, moment: Moment, facts: readonly Fact[]): Fact | undefined {
   const { at, event = 0, weight, result, why } = moment;
   const find = (...kinds: readonly RowKind[]) =>
     facts.find((fact) => fact.at <= at && kinds.includes(fact.kind) && fact.tells(event));

@@ -12,7 +12,7 @@ import type { OperationJob } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Call, callBehind, callsOf } from '../moments/own-calls.ts';
 import { holdupOf } from '../why/holdup.ts';
-import type { Fact, Fate, Growth } from './row.ts';
+import type { Fact, Fate, RowProgress } from './row.ts';
 
 /** Values are shortened to this length, because appends can make them arbitrarily long. */
 const LONGEST_VALUE = 40;
@@ -70,7 +70,7 @@ const retriesOf = memoize((call: Call, run: Simulation): readonly TrueTime[] => 
 
 /** Once a request has ended, its row stays as it is. */
 const growthOf = memoize(
-  (call: Call, run: Simulation, now: TrueTime): Growth => {
+  (call: Call, run: Simulation, now: TrueTime): RowProgress => {
     const { invoke, job } = call;
     const at = Math.min(now, job.until ?? now);
     const { text, tone } = fateAt(run, call, at);

@@ -17,7 +17,7 @@ export interface Fate {
 }
 
 /** The parts of a row that change as the playhead advances. */
-export interface Growth {
+export interface RowProgress {
   readonly fate?: Fate | undefined;
   /** A second line about the row itself. */
   readonly note?: string | undefined;
@@ -36,7 +36,7 @@ export interface Fact {
   readonly processes: readonly ProcessId[];
   /** The time at which the Next button stops for this row. */
   readonly stop: TrueTime;
-  readonly growth: (at: TrueTime) => Growth;
+  readonly growth: (at: TrueTime) => RowProgress;
   /** Whether the narrator's sentence for this event describes the same thing as this row. */
   readonly tells: (event: EventId) => boolean;
 }

@@ -10,7 +10,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
 import { hasArrived } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
-import { unsentBy } from '../staging/tell-staged.ts';
+import { sendsLostInCrash } from '../staging/tell-staged.ts';
 
 /** A point in a run at which a fault begins, ends or turns out to be moot. */
 export interface FaultOccurrence {
@@ -89,7 +89,7 @@ export function isLostTo(trace: Trace, fault: Fault): (lost: EventId) => boolean
   const restarts = crashed < 0 ? [] : eventsOfKind(trace, 'restart');
   const restart = restarts.find((id) => trace.lane(id) === crashed && trace.at(id) > fault.at) ?? Infinity;
   const until = endOf(fault) ?? Infinity;
-  const unsent = unsentBy({ trace }, fault);
+  const unsent = sendsLostInCrash({ trace }, fault);
   return (id) => {
     if (trace.at(id) < fault.at) return false;
     if (unsent.includes(trace.cause(id))) return true;

@@ -15,12 +15,12 @@ import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
 import { promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
-import { hitsMany } from '../../core/sim/staging/written.ts';
+import { hitsAllOfKind } from '../../core/sim/staging/written.ts';
 import type { StrokeLine } from '../../core/sim/strokes/stroke-lines.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
 import { messageOf, timerWords } from '../path/message-words.ts';
-import { tellUnsent, whyNotStaged } from '../staging/tell-staged.ts';
+import { tellUnsent, whyStagedLineFailed } from '../staging/tell-staged.ts';
 import { type FaultOccurrence, faultOccurrencesAt } from './fault-occurrences.ts';
 
 /** How many characters of an author's label a sentence quotes. */
@@ -47,7 +47,7 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
   if (phase === 'moot')
     return {
       title: titles.noTarget,
-      text: joined([tellMoot(run, fault), whyNotStaged(run, fault) && strings.faultDoesNothing]),
+      text: joined([tellMoot(run, fault), whyStagedLineFailed(run, fault) && strings.faultDoesNothing]),
       isUnusual: true,
     };
   if (phase === 'end') return tellEnd(run, occurrence);
@@ -57,7 +57,7 @@ export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWo
     trace.kind(event) === 'lost'
       ? { title: titles.messageLost, text: tellLoss(run, event) }
       : tellBegin(run, occurrence);
-  if (hitsMany(fault)) {
+  if (hitsAllOfKind(fault)) {
     const andMore = (text: Words) => joined([text, strings.soDoMore]);
     return { ...words, text: andMore(words.text), row: words.row && andMore(words.row), isUnusual: true };
   }
@@ -320,7 +320,7 @@ export function tellLoss(run: Simulation, lost: EventId): Words {
 
 /** Why a fault finds no target. */
 export function tellMoot(run: Simulation, fault: Fault): Words {
-  const why = whyNotStaged(run, fault);
+  const why = whyStagedLineFailed(run, fault);
   if (why !== undefined) return why;
   if ('message' in fault) {
     const [from = '', to = '', number = ''] = fault.message.split(/[-.]/);

@@ -17,7 +17,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { OutcomeTelling, Result, Risk, Sentence } from '../../core/sim/protocol/telling.ts';
-import { dueOf } from '../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../core/sim/staging/written.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
 import { faultsOf, tellOccurrences } from '../moments/fault-moment.ts';
 import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
@@ -242,7 +242,7 @@ function withHarm(words: Words, harm: Words): Words {
 function withLastFaults(run: Simulation, ending: Words): Worded & Pick<Moment, 'faults'> {
   const occurrences = faultOccurrencesAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
   const late = run.scenario.faults.flatMap((fault, index) =>
-    (dueOf(fault) ?? 0) > run.reached && !aimedAt(fault) ? [index] : [],
+    (plannedTimeOf(fault) ?? 0) > run.reached && !aimedAt(fault) ? [index] : [],
   );
   const after = joined([late.length > 0 && world.faultsAfterEnd(late.length), tellUnmade(run)]);
   const brief = occurrences.length > 0 ? world.faultsDoNotAct(occurrences.length) : '';

@@ -6,7 +6,7 @@ import type { Fault, Scenario } from '../../core/model/scenario.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
-import { staged, writtenOf } from '../../core/sim/staging/written.ts';
+import { toUnresolvedLine, writtenOf } from '../../core/sim/staging/written.ts';
 import { extraRun } from '../extra-run.ts';
 
 /** A sentence for each such claim, by its id. */
@@ -60,7 +60,7 @@ function withDisksKept({ scenario, trace }: Simulation, wipes: readonly Fault[])
     if (fault.kind !== 'wipe' || !wipes.includes(fault)) return [fault];
     const { line, condition } = writtenOf(fault);
     const part = (kind: 'crash' | 'restart') =>
-      staged<Fault>({ line: { ...line, kind, process: fault.process }, condition }, scenario);
+      toUnresolvedLine<Fault>({ line: { ...line, kind, process: fault.process }, condition }, scenario);
     return crashing.has(index) ? [part('crash'), part('restart')] : [];
   });
   return { ...scenario, faults };

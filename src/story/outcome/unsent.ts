@@ -7,10 +7,10 @@ import type { Request } from '../../core/model/scenario.ts';
 import { operationJobs } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { timesOf } from '../../core/sim/staging/lines.ts';
-import { dueOf } from '../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../core/sim/staging/written.ts';
 import { endsHeld } from '../goal.ts';
 import { originOf } from '../origin.ts';
-import { whyNotStaged } from '../staging/tell-staged.ts';
+import { whyStagedLineFailed } from '../staging/tell-staged.ts';
 
 export interface Unsent {
   /** Its index in the workload. */
@@ -35,10 +35,10 @@ function findUnsent(run: Simulation): readonly Unsent[] {
     const { client, op, key, when } = request;
     const found = (reason: Words | undefined) => (reason ? { entry, request, reason } : []);
     const isOwn = gallery === undefined || ownRequests.includes(request);
-    const due = dueOf(request);
+    const due = plannedTimeOf(request);
     if (due === undefined) return found(strings.eventNeverComes);
     if (due > run.reached) return found(isOwn ? strings.comesTooLate : undefined);
-    const unresolved = whyNotStaged(run, request);
+    const unresolved = whyStagedLineFailed(run, request);
     if (unresolved !== undefined || !isOwn) return found(unresolved);
     if (isSentAtOnce(run, request)) return [];
     jobs ??= operationJobs(run);

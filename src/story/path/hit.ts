@@ -12,12 +12,12 @@ import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { coversLink } from '../../core/sim/network/links.ts';
-import { hitsMany } from '../../core/sim/staging/written.ts';
+import { hitsAllOfKind } from '../../core/sim/staging/written.ts';
 import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-occurrences.ts';
 import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
-import { unsentBy } from '../staging/tell-staged.ts';
+import { sendsLostInCrash } from '../staging/tell-staged.ts';
 import { type Alignment, contentOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
@@ -46,7 +46,7 @@ interface Search extends Alignment {
 export function hitOf(search: Search): Hit | undefined {
   const { fault, begin, now } = search;
   const { trace } = now.run;
-  if (hitsMany(fault)) return ofMessages(search);
+  if (hitsAllOfKind(fault)) return ofMessages(search);
   if ('message' in fault) return ofMessage(search, findSend(trace, fault.message) ?? begin);
   switch (fault.kind) {
     case 'cut':
@@ -84,7 +84,7 @@ export function hitOf(search: Search): Hit | undefined {
 function ofUnsent(search: Search, process: ProcessId): Hit | undefined {
   const { fault, now } = search;
   const { trace } = now.run;
-  const unsent = unsentBy(now.run, fault);
+  const unsent = sendsLostInCrash(now.run, fault);
   const losses = eventsOfKind(trace, 'lost').filter(
     (id) => unsent.includes(trace.cause(id)) && now.likeness(id) !== 'same',
   );

@@ -16,7 +16,7 @@ import { decodeLink } from '../../core/scenario/link/read-link.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
 import { parseExactText } from '../../core/scenario/text/exact-text.ts';
 import type { Warning } from '../../core/scenario/validate/option-fit.ts';
-import { asMeant } from '../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../core/sim/define/runs.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
 import { without } from '../../core/sim/staging/lines.ts';
@@ -186,7 +186,9 @@ function scenarioNamed(name: string, run: Subject, catalog: Catalog): Result<Sub
   const ofPage = name.includes('#/') ? undefined : possiblePaths(name).at(-2);
   const [id = '', path] = (ofPage ?? name.replace(/^.*#\/|~.*/g, '')).split('/');
   const known = catalog(id)?.gallery.find((one) => one.path === path);
-  return known ? parsedSubject(asMeant(known), catalog) : fail(`it is not "${THIS}", a run of the gallery or a link`);
+  return known
+    ? parsedSubject(textWithRolesAndConditions(known), catalog)
+    : fail(`it is not "${THIS}", a run of the gallery or a link`);
 }
 
 /** `header` is a first line, such as `raft processes=3`. Another protocol keeps the network, the requests and the faults. */

@@ -6,7 +6,7 @@ import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
-import { staged } from '../../core/sim/staging/written.ts';
+import { toUnresolvedLine } from '../../core/sim/staging/written.ts';
 import { conditionFor, isRoutineMessage } from './name-event.ts';
 import { goesByRole } from './name-processes.ts';
 
@@ -51,7 +51,7 @@ function trialsOf(
 ): readonly Trial[] {
   // These faults would begin after the end, so they only watch.
   const probes = conditions.map((condition) =>
-    staged<Fault>({ line: { kind: 'hold', at: scenario.duration + 1 }, condition }, scenario),
+    toUnresolvedLine<Fault>({ line: { kind: 'hold', at: scenario.duration + 1 }, condition }, scenario),
   );
   const faults = [...scenario.faults, ...probes];
   return Array.from({ length: TRIALS }, (_, place) => {

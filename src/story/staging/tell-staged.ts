@@ -7,15 +7,15 @@ import type { Fault } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Line, messagesIn } from '../../core/sim/staging/lines.ts';
-import { dueOf } from '../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../core/sim/staging/written.ts';
 import { endsOf, fateOf } from '../find-messages.ts';
 import { captionOf } from '../path/message-words.ts';
 
 /** Why a staged line had no effect in a finished run. Undefined if the line is not staged, or has found its target. */
-export function whyNotStaged({ reached }: Simulation, one: Line): Words | undefined {
+export function whyStagedLineFailed({ reached }: Simulation, one: Line): Words | undefined {
   if (one.staged === undefined) return undefined;
   const { line, condition = '', missing, isHit } = one.staged;
-  const due = dueOf(one);
+  const due = plannedTimeOf(one);
   if (due === undefined) return strings.neverTrue(abridged(condition, 80));
   if (due > reached) return strings.comesTooLate;
   if (missing !== undefined) return strings.nobodyHasRole(timeText(due), missing);
@@ -25,12 +25,14 @@ export function whyNotStaged({ reached }: Simulation, one: Line): Words | undefi
 
 /** The first request that was not made, and why; empty if all were. */
 export function tellUnmade(run: Simulation): Words {
-  const request = run.scenario.workload.find((one) => whyNotStaged(run, one));
-  return request ? joined([strings.requestIsNotMade(request.client, request.op), whyNotStaged(run, request)]) : '';
+  const request = run.scenario.workload.find((one) => whyStagedLineFailed(run, one));
+  return request
+    ? joined([strings.requestIsNotMade(request.client, request.op), whyStagedLineFailed(run, request)])
+    : '';
 }
 
 /** The messages that the process sent after the fault's `afterEvent`, and that were lost with the crash. */
-export function unsentBy({ trace }: Pick<Simulation, 'trace'>, fault: Fault): readonly EventId[] {
+export function sendsLostInCrash({ trace }: Pick<Simulation, 'trace'>, fault: Fault): readonly EventId[] {
   if ((fault.kind !== 'crash' && fault.kind !== 'wipe') || fault.afterEvent === undefined) return [];
   const end = trace.countAt(fault.at - 1);
   const lane = trace.lanes.indexOf(fault.process);
@@ -46,7 +48,7 @@ export function unsentBy({ trace }: Pick<Simulation, 'trace'>, fault: Fault): re
 }
 
 export function tellUnsent(run: Simulation, fault: Fault): Words | undefined {
-  const sends = unsentBy(run, fault).map((id) => ({ caption: captionOf(run, id), ...endsOf(run.trace, id) }));
+  const sends = sendsLostInCrash(run, fault).map((id) => ({ caption: captionOf(run, id), ...endsOf(run.trace, id) }));
   const [first] = sends;
   const receivers = new Set(sends.filter(({ caption }) => caption === first?.caption).map(({ to }) => to));
   return first && strings.crashesWithinStep(first.from, strings.messageTo(first.caption, [...receivers]));

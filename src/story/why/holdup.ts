@@ -8,7 +8,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { RunSoFar } from '../../core/sim/protocol/presentation.ts';
 import type { Occasion } from '../../core/sim/protocol/telling.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
-import { changesOf, type Past, type Setback, stopOf } from './setback.ts';
+import { type Past, type Setback, statusChangesOf, stopOf } from './setback.ts';
 import { exchangeOf, setbacksOf, silenceOf } from './waits.ts';
 
 export interface Holdup {
@@ -55,7 +55,7 @@ function endOfOperation(trace: Trace, invoke: EventId): EventId | undefined {
   const lane = trace.lane(invoke);
   const answer = trace.calls(invoke + 1).find((id) => trace.subject(id) === trace.subject(invoke));
   const giveUp = trace.steps('give-up', invoke, answer).find((id) => trace.lane(id) === lane);
-  const crash = changesOf(trace, lane, giveUp ?? answer).find((id) => id > invoke && trace.kind(id) === 'crash');
+  const crash = statusChangesOf(trace, lane, giveUp ?? answer).find((id) => id > invoke && trace.kind(id) === 'crash');
   return crash ?? giveUp ?? answer;
 }
 
@@ -166,7 +166,7 @@ function tellGroup(trace: Trace, waiter: number, group: readonly Setback[], { is
   const lanes = group.map(({ lane }) => lane);
   const stopped = names(lanes);
   const isStill = (kind: string) =>
-    isNow && lanes.every((lane) => trace.kind(changesOf(trace, lane).at(-1) ?? 0) === kind);
+    isNow && lanes.every((lane) => trace.kind(statusChangesOf(trace, lane).at(-1) ?? 0) === kind);
   const sends = [...new Set(group.flatMap(({ send }) => send ?? []))];
   if (how === 'crashed' && sends.length > 0)
     return lanes.includes(waiter) ? strings.crashedWaiting(stopped) : strings.crashedFirst(stopped);

@@ -31,7 +31,7 @@ const statusChanges = memoize((trace: Trace) =>
 );
 
 /** The crashes, restarts, pauses and resumptions of a process, up to an event. */
-export function changesOf(trace: Trace, lane: number, upTo: EventId = trace.length): readonly EventId[] {
+export function statusChangesOf(trace: Trace, lane: number, upTo: EventId = trace.length): readonly EventId[] {
   return statusChanges(trace).filter((id) => trace.lane(id) === lane && id <= upTo);
 }
 
@@ -50,7 +50,9 @@ export function setbackOf(past: Past, send: EventId, fate: EventId | undefined):
   const degrades = (part: 'loss' | 'delay') =>
     inForce(past, sentAt, sentAt, (fault) => part in fault && isOn(linksDegradedBy(fault, trace.lanes)));
   const slows = () => inForce(past, 0, end, (fault) => fault.kind === 'slow' && fault.process === trace.lanes[lane]);
-  const [before, last] = [-2, -1].map((at) => changesOf(trace, lane, kind === 'queued' ? undefined : fate).at(at));
+  const [before, last] = [-2, -1].map((at) =>
+    statusChangesOf(trace, lane, kind === 'queued' ? undefined : fate).at(at),
+  );
   if (fate !== undefined && kind === 'lost') {
     const reason = trace.word(fate);
     const cuts = inForce(past, sentAt, end, (fault) => isOn(linksCutBy(fault, trace.lanes)));

@@ -2,7 +2,7 @@
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { handlerOf, sendsOf } from '../find-messages.ts';
-import { changesOf, isFromLiar, type Past, type Setback, setbackOf, stopOf } from './setback.ts';
+import { isFromLiar, type Past, type Setback, setbackOf, statusChangesOf, stopOf } from './setback.ts';
 
 /**
  * Some initial messages and all those they caused, in send order. Maps each send to its arrival, loss or queueing
@@ -86,7 +86,7 @@ export function setbacksOf(past: Past, exchange: Exchange, waiter: number, isOve
   for (const [send, fate] of exchange) {
     if (fate !== undefined && isArrival(trace, fate)) {
       const server = trace.to(send);
-      const changes = changesOf(trace, server).filter((id) => id > fate);
+      const changes = statusChangesOf(trace, server).filter((id) => id > fate);
       // A pause counts only if the process has not resumed.
       const stop = changes.find((id) => trace.kind(id) === 'crash' || (isStop(trace, id) && id === changes.at(-1)));
       const holdsIt = server !== waiter && server < trace.serverCount && !sentBy.get(server)?.some((id) => id > fate);
@@ -157,7 +157,7 @@ function blamedOnCrash(
     const request = chainTo(send).findLast((one) => trace.to(one) === server);
     const arrival = exchange.get(request ?? -1);
     if (arrival === undefined || !isArrival(trace, arrival)) return undefined;
-    const crash = changesOf(trace, server, upTo).find((id) => id > arrival && trace.kind(id) === 'crash');
+    const crash = statusChangesOf(trace, server, upTo).find((id) => id > arrival && trace.kind(id) === 'crash');
     return crash === undefined ? undefined : stopOf(past, crash, request);
   };
   const isPart = sendsOf(trace, send).some(
@@ -188,13 +188,14 @@ export function silenceOf(past: Past, waiter: number, peer: number): readonly Se
   const { trace, now, scenario } = past;
   const link = peer * trace.lanes.length + waiter;
   const [heard = -1] = latestOn(trace, waiter, 'receive', link, 1).map((id) => trace.cause(id));
-  const restart = changesOf(trace, waiter).findLast((id) => trace.kind(id) === 'restart') ?? 0;
+  const restart = statusChangesOf(trace, waiter).findLast((id) => trace.kind(id) === 'restart') ?? 0;
   const first = Math.max(heard + 1, restart);
   const exchange = exchangeOf(trace, first, (send) => trace.subject(send) === link);
   const setbacks = [...exchange].flatMap(([send, fate]) => setbackOf(past, send, fate) ?? []);
   const sends = latestOn(trace, peer, 'send', link, INTERVAL_SAMPLES);
-  const stop = changesOf(trace, peer).find((id) => id > (sends[0] ?? -1));
-  const isBack = changesOf(trace, peer, first).at(-1) !== stop && changesOf(trace, peer, first).includes(stop ?? -1);
+  const stop = statusChangesOf(trace, peer).find((id) => id > (sends[0] ?? -1));
+  const isBack =
+    statusChangesOf(trace, peer, first).at(-1) !== stop && statusChangesOf(trace, peer, first).includes(stop ?? -1);
   // If the link is cut, the peer's stop is not the cause: its next message would have been lost too.
   if (stop === undefined || !isStop(trace, stop) || isBack || setbacks.at(-1)?.how === 'cut') return setbacks;
   const times = sends.map((send) => trace.at(send));

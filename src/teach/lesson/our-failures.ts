@@ -3,7 +3,7 @@
 import { present } from '../../core/base/assert.ts';
 import { valueOrThrow } from '../../core/base/result.ts';
 import { editText } from '../../core/scenario/text/edit-text.ts';
-import { asMeant, readRun } from '../../core/sim/define/runs.ts';
+import { readRun, textWithRolesAndConditions } from '../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import { FAILURE_KINDS, type Failure, parseFailure } from './failure.ts';
 
@@ -38,7 +38,9 @@ export function textsOf({ run, ownRun, fix }: OurFailure, inGallery?: GalleryRun
   const fixed = edited(broken, fix.lines);
   // Both runs get the same faults, and another protocol has other roles and kinds of message.
   const isSameProtocol = broken.split(/\s/, 1)[0] === fixed.split(/\s/, 1)[0];
-  return isSameProtocol ? [asMeant(source, broken), asMeant(source, fixed)] : [broken, fixed];
+  return isSameProtocol
+    ? [textWithRolesAndConditions(source, broken), textWithRolesAndConditions(source, fixed)]
+    : [broken, fixed];
 }
 
 function edited(text: string, lines: readonly string[]): string {

@@ -9,7 +9,7 @@ import { newState } from '../../core/sim/engine/simulation-state.ts';
 import { nextAt, startAll, step } from '../../core/sim/engine/step.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { attachResolver } from '../../core/sim/staging/resolver.ts';
-import { unresolved } from '../../core/sim/staging/written.ts';
+import { withUnresolvedLines } from '../../core/sim/staging/written.ts';
 import type { ProcessEvent } from '../../core/sim/statechart/machine.ts';
 
 export interface Step {
@@ -42,7 +42,7 @@ const STEPS_PER_PIECE = 200;
 export function* watch(scenario: Scenario, protocol: ProtocolDefinition, mistaken?: Mistaken): Pieces<Watched> {
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
   // In a scenario with `rules`, a process that a mistake leaves without a next step halts.
-  const state = newState(unresolved(mistaken ? { ...scenario, rules: {} } : scenario), protocol, writer);
+  const state = newState(withUnresolvedLines(mistaken ? { ...scenario, rules: {} } : scenario), protocol, writer);
   attachResolver(state, protocol);
   const steps: Step[] = [];
   startAll(state);

@@ -13,7 +13,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { hasStagedWork } from '../../core/sim/as-written.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import { dueOf } from '../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../core/sim/staging/written.ts';
 
 export interface Puzzle {
   /** The scenario before the first move. It has a hold at time 0, so all operations wait. */
@@ -37,7 +37,7 @@ export function puzzleOf(
   const start = holdAt(scenario, 0) === undefined ? takeOver(scenario, 0) : withRoomForMove(scenario, 0, 0);
   if (hasStagedWork(start))
     return fail('In a puzzle the player starts each request and trigger: give them no condition and no role');
-  const times = [...start.faults, ...start.workload].flatMap((line) => dueOf(line) ?? []);
+  const times = [...start.faults, ...start.workload].flatMap((line) => plannedTimeOf(line) ?? []);
   if (times.filter((at) => at < STEP).length > 1)
     return fail('A puzzle begins with its hold alone: move the other lines from time 0 to a later time');
   return ok({ start, protocol, breaks, budget });

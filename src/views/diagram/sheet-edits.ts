@@ -37,7 +37,7 @@ function strokesFrom({ strokes }: Sheet, { events }: Place): readonly TracedStro
   return strokes.filter(({ stamps }) => events?.includes(stamps.from));
 }
 
-export function pressed(sheet: Sheet, point: Point): Redrawing {
+export function redrawingForPress(sheet: Sheet, point: Point): Redrawing {
   return { erased: [], stroke: { from: freeSpot(sheet, sheet.layout.spotAt(point)) } };
 }
 
@@ -45,7 +45,7 @@ export function pressed(sheet: Sheet, point: Point): Redrawing {
  * Dragging a dot along its lane moves it. A drag along a lane draws a bar instead if it starts at an empty spot, ends
  * on a later dot, or goes too far for a move. Any other drag sends a message.
  */
-export function dragged(sheet: Sheet, { start, end, hasLeft }: Drag): Redrawing | undefined {
+export function redrawingForDrag(sheet: Sheet, { start, end, hasLeft }: Drag): Redrawing | undefined {
   const { layout } = sheet;
   const grabbedDot = dotAt(layout, start);
   const from = grabbedDot ?? layout.spotAt(start);

@@ -11,7 +11,7 @@ import { pointIn } from '../ui/on-screen.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import { type Addition, added, addedPart, previewOfAdded } from './added-marks.ts';
 import { type DiagramPart, distanceToLane, dotAt, type Handle, handleAt, REACH, shiftOf } from './parts.ts';
-import { type Drag, dragged, drawnPart, pressed, type Sheet } from './sheet-edits.ts';
+import { type Drag, drawnPart, redrawingForDrag, redrawingForPress, type Sheet } from './sheet-edits.ts';
 
 export interface PointerOptions {
   readonly layout: Layout;
@@ -84,8 +84,8 @@ export function usePointer(
       if (moved && !held) svgOf(event).focus({ preventScroll: true });
       if (handle) onOpen(handle, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
       else if (held) onShift(held, shiftOf(layout, held, { x: end.x - start.x, y: end.y - start.y }));
-      else if (sheet && isOnLane && moved) draw(dragged(sheet, { ...grip, end }));
-      else if (sheet && isOnLane && !grip.hasMenu) draw(pressed(sheet, start));
+      else if (sheet && isOnLane && moved) draw(redrawingForDrag(sheet, { ...grip, end }));
+      else if (sheet && isOnLane && !grip.hasMenu) draw(redrawingForPress(sheet, start));
       else if (moved) add(added(layout, { ...grip, end }));
     },
     onCancel: () => setPreview([]),
@@ -101,14 +101,14 @@ function svgOf({ currentTarget }: PointerEvent): SVGSVGElement {
 /** A bar has the label of its first event. So from a labelled event, the drag adds an arrow, which has its own. */
 function takesLabel(sheet: Sheet, drag: Drag): boolean {
   return (
-    dragged(sheet, drag)?.bar !== undefined &&
+    redrawingForDrag(sheet, drag)?.bar !== undefined &&
     dotAt(sheet.layout, drag.start)?.words?.lines !== undefined &&
     !sheet.choices.hasNumbers
   );
 }
 
 function previewOf(sheet: Sheet, drag: Drag): readonly Shape[] {
-  const { stroke, bar } = dragged(sheet, drag) ?? {};
+  const { stroke, bar } = redrawingForDrag(sheet, drag) ?? {};
   const [from, to] = bar ?? [stroke?.from, stroke?.to];
   const ends = [from, to].flatMap((spot) =>
     spot ? sheet.layout.pointAt(sheet.choices.lanes.indexOf(spot.process), spot.at) : [],

@@ -2,7 +2,12 @@
 
 import { useMemo, useRef } from 'react';
 import type { SceneInput } from '../../draw/scene/input/scene-input.ts';
-import { byHand, expectedNeeds, inRoom, type MeasuredScene } from '../../draw/scene/needs/measured-scene.ts';
+import {
+  expectedNeeds,
+  inRoom,
+  type MeasuredScene,
+  needsForManualPlay,
+} from '../../draw/scene/needs/measured-scene.ts';
 import { grownNeeds, needsFor } from '../../draw/scene/needs/needs-for.ts';
 import type { SpaceNeeds } from '../../draw/scene/needs/space-needs.ts';
 import { withoutKey } from '../../draw/scene/needs/space-needs.ts';
@@ -30,7 +35,7 @@ export function useSpaceNeeds(
     hasPlaces && (isReady.current || !isMain || hasEventsAhead(formOf, input) || measured?.own !== undefined);
   const isShown = isReady.current;
   return useMemo(() => {
-    if (isHeld) return withKey(byHand(own, room), hasKey);
+    if (isHeld) return withKey(needsForManualPlay(own, room), hasKey);
     return isShown ? withKey(inRoom(own, room), hasKey) : undefined;
   }, [own, room, isHeld, isShown, hasKey]);
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { scenarioFields } from '../../../src/core/scenario/plain-scenario.ts';
 import { printFaultLine } from '../../../src/core/scenario/text/print.ts';
 import { runToEnd, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { tellUnmade, whyNotStaged } from '../../../src/story/staging/tell-staged.ts';
+import { tellUnmade, whyStagedLineFailed } from '../../../src/story/staging/tell-staged.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function run(...lines: string[]) {
@@ -94,7 +94,7 @@ it('says why a line does nothing', () => {
     'when "crash" C1 read x',
   );
   expect(eventsOf(raft, 'moot').map(({ fault }) => fault)).toEqual([0, 1, 2]);
-  expect(raft.scenario.faults.map((fault) => whyNotStaged(raft, fault)).map(String)).toEqual([
+  expect(raft.scenario.faults.map((fault) => whyStagedLineFailed(raft, fault)).map(String)).toEqual([
     expect.stringMatching(/0\.010.s, "leader" stands for no process/),
     'The condition "S1.term = 9" never comes true in this run.',
     'No message matches "RequestVote" while the fault lasts.',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joined } from '../../../src/draw/timeline/lanes/draw-operations.ts';
+import { mergeAdjacentBoxes } from '../../../src/draw/timeline/lanes/draw-operations.ts';
 import { callsOf, intervalsIn, outcomeText } from '../../../src/draw/timeline/lanes/operations.ts';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
@@ -28,7 +28,7 @@ describe('operations of clients', () => {
   it('are one bar where they touch in a row, and a pause between them stays a gap', () => {
     const bar = (x: number, width: number, y = 0) => ({ x, y, width, height: 5 });
     const boxes = [bar(0, 10), bar(1, 2, 6), bar(2, 2), bar(10.5, 2), bar(14, 2)];
-    expect(joined(boxes)).toEqual([bar(0, 12.5), bar(1, 2, 6), bar(14, 2)]);
+    expect(mergeAdjacentBoxes(boxes)).toEqual([bar(0, 12.5), bar(1, 2, 6), bar(14, 2)]);
   });
   it('say what was asked and what came of it', () => {
     expect(trace.operations.map((operation) => outcomeText(operation))).toEqual([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asMeant } from '../../../src/core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../../src/core/sim/define/runs.ts';
 import { simulate, sweep } from '../../../src/node/api/index.ts';
 import { galleryRunOf, openScenario } from '../../../src/node/api/open-scenario.ts';
 
@@ -37,7 +37,7 @@ it('runs a gallery path as the page opens it', async () => {
   const path = '#/raft/leader-crashes';
   const options = { seeds: '1-3', measure: 'new-leader' };
   const result = await sweep(path, options);
-  expect(result).toEqual(await sweep(asMeant(galleryRunOf(await openScenario(path))), options));
+  expect(result).toEqual(await sweep(textWithRolesAndConditions(galleryRunOf(await openScenario(path))), options));
   expect(result.rows.map(({ value }) => value)).not.toContain(null);
 });
 

@@ -11,10 +11,10 @@ const file = (head: string, ...steps: string[]) =>
 
 it('a link and saved progress open the same step after a rewrite', async () => {
   const page = await openPage();
-  const { keepRun } = await import('../../../src/app/document/saving/runs-database.ts');
+  const { saveRunRecord } = await import('../../../src/app/document/saving/runs-database.ts');
   const { goToStep } = await import('../../../src/app/tools/lessons/lessons.ts');
   const save = (text: string, seen: number) =>
-    keepRun({ id: 'a', title: 'L', text, version: 1, at: 0, edited: 0 }, seen);
+    saveRunRecord({ id: 'a', title: 'L', text, version: 1, at: 0, edited: 0 }, seen);
   const textAt = async (link: string) => {
     await page.visit(link);
     const open = page.lesson();

@@ -31,7 +31,7 @@ export const PROMISING = 12;
 /** The duration of a base without faults, µs. */
 const PLAIN_DURATION = 2_000_000;
 
-export function basesOf(given: Scenario, protocol: ProtocolDefinition, kept: readonly Scenario[]): Bases {
+export function baseScenariosOf(given: Scenario, protocol: ProtocolDefinition, kept: readonly Scenario[]): Bases {
   const { rules = {} } = given;
   const own = { ...given, title: '', notes: '' };
   const gallery = protocol.gallery
@@ -41,7 +41,12 @@ export function basesOf(given: Scenario, protocol: ProtocolDefinition, kept: rea
     .toSorted((a, b) => costOf(a, protocol) - costOf(b, protocol))
     .map((one) => ({ ...one, flaws: [] }));
   const others = kept.flatMap((one) => withRuleLinesOf(given, one));
-  const all = [...keptFor(given, kept), ...ranked, ...others, ...withOtherChoices(ranked[0] ?? own, protocol)];
+  const all = [
+    ...counterexamplesFor(given, kept),
+    ...ranked,
+    ...others,
+    ...withOtherChoices(ranked[0] ?? own, protocol),
+  ];
   const staged = [...new Map(all.map((one) => [printText(one, protocol), one])).values()];
   const isExact = (one: Scenario) =>
     ruleLines(given).every(({ process }) => process === undefined) &&
@@ -65,7 +70,7 @@ export function basesOf(given: Scenario, protocol: ProtocolDefinition, kept: rea
  * Whether the search may return a run based on a different scenario. It may not if there is a goal or user code,
  * because those are written for one scenario.
  */
-export function isAboutChange({ rules, code, goal }: Scenario, targets: readonly Target[]): boolean {
+export function canUseOtherScenario({ rules, code, goal }: Scenario, targets: readonly Target[]): boolean {
   return (
     rules !== undefined && code === undefined && goal === undefined && targets.every(({ kind }) => kind === 'claim')
   );
@@ -74,7 +79,7 @@ export function isAboutChange({ rules, code, goal }: Scenario, targets: readonly
 /**
  * The stored counterexamples for the rules that `given` changes, with their `rule` lines replaced by those of `given`.
  */
-export function keptFor(given: Scenario, kept: readonly Scenario[]): readonly Scenario[] {
+export function counterexamplesFor(given: Scenario, kept: readonly Scenario[]): readonly Scenario[] {
   const ids = changedRuleIds(given);
   return kept.filter((one) => ids.some((id) => one.rules?.[id])).flatMap((one) => withRuleLinesOf(given, one));
 }

@@ -12,7 +12,7 @@ import { aimedTries } from '../aimed/tries.ts';
 import { guidedSchedule, guidedTry } from '../learning/tries.ts';
 import { aimedSpace, isAllowed } from '../space.ts';
 import { runUpTo, safetyClaimsOf } from '../target.ts';
-import { type Bases, basesOf, PROMISING } from './bases.ts';
+import { type Bases, baseScenariosOf, PROMISING } from './bases.ts';
 import { type Failure, failureIn, failureOf, RANK, runOf } from './blame.ts';
 import { inRounds } from './rounds.ts';
 import { varied } from './variations.ts';
@@ -49,7 +49,7 @@ export interface Breaking {
 /** Try 0 has the run that is kept for this mistake, and the user's. The promising staged runs follow. */
 export function breakingTries(breaking: Breaking): BreakingTries {
   const { protocol } = breaking;
-  const bases = basesOf(breaking.scenario, protocol, breaking.kept);
+  const bases = baseScenariosOf(breaking.scenario, protocol, breaking.kept);
   const promising = bases.staged.slice(0, PROMISING);
   let later: ReturnType<typeof laterTries> | undefined;
   return (position, toBeat) => {

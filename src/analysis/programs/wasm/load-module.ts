@@ -43,7 +43,7 @@ export function isWasm(bytes: Uint8Array): boolean {
 
 function buildProblem(sections: readonly Section[], functions: ReadonlyMap<string, number>): string | undefined {
   const producers = decoder.decode(customSection(sections, 'producers') ?? new Uint8Array());
-  if (/TinyGo/.test(producers) || [...functions.keys()].some((name) => name.startsWith('tinygo_')))
+  if (/TinyGo/.test(producers) || functions.keys().some((name) => name.startsWith('tinygo_')))
     return notGo('was built with TinyGo');
   if (/Rust|rustc/.test(producers)) return notGo('was built from Rust');
   const imports = readerOf(sections, SECTION.import);

@@ -3,7 +3,7 @@
 import { present } from '../../../core/base/assert.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
-import { asMeant } from '../../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { loaded } from '../../../protocols/loading.ts';
@@ -18,7 +18,7 @@ export function openGalleryRun(protocolId: string, path: string): OpenedRun | un
   const protocol = loaded(protocolId);
   const run = protocol?.gallery.find((other) => other.path === path);
   if (protocol === undefined || run === undefined) return undefined;
-  const scenario = parseExactText(asMeant(run), loaded);
+  const scenario = parseExactText(textWithRolesAndConditions(run), loaded);
   return scenario.ok ? { run, protocol, scenario: scenario.value } : undefined;
 }
 

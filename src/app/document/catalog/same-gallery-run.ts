@@ -2,7 +2,7 @@
 
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
-import { asMeant } from '../../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import { galleryRunOf } from '../../../story/origin.ts';
@@ -17,5 +17,5 @@ export function sameGalleryRun({
     const read = parseExactText(text, () => protocol);
     return read.ok && printText(read.value, protocol) === printText(scenario, protocol);
   };
-  return run && [asMeant(run), run.text].some(isSame) ? run : undefined;
+  return run && [textWithRolesAndConditions(run), run.text].some(isSame) ? run : undefined;
 }

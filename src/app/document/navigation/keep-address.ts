@@ -5,7 +5,7 @@ import { notSaved, writeWaiting } from '../../base/browser/storage.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { getOpen, hasNewHash } from '../open/open.ts';
 import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
-import { keepRuns, saveAgain } from '../saving/autosave.ts';
+import { flushUnsavedRuns, saveAgain } from '../saving/autosave.ts';
 import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
 import { keepPlace } from '../saving/left-at.ts';
 import { saveOpenFields } from '../saving/open-fields.ts';
@@ -37,7 +37,7 @@ export function keepAddress(): () => void {
   const unsubscribe = session.subscribe((now, before) => {
     const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
     noteEdits(session.getState());
-    if (edited && unsaved.size > 0) void keepRuns();
+    if (edited && unsaved.size > 0) void flushUnsavedRuns();
     const hasViewChanged = (['window', 'isTrueTime', 'selection', 'isPausedByUser'] as const).some(
       (key) => now[key] !== before[key],
     );

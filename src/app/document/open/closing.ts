@@ -28,7 +28,7 @@ function isAtResult(state: SessionNow, isPresented: boolean): boolean {
   );
 }
 
-export function useIsClosing(): boolean {
+export function useShowsClosingSlide(): boolean {
   const isPresented = useOpen((state) => state.isPresenting);
   const hasPen = usePresenting((state) => state.pen);
   const isAtEndOfRun = useWithPlayhead((state) => isAtResult(state, isPresented));
@@ -38,7 +38,7 @@ export function useIsClosing(): boolean {
   return useVeil() === undefined && isAtEndOfRun && isFigureAvailable && !isDismissed && !hasPen;
 }
 
-export function leaveClosing(): void {
+export function dismissClosingSlide(): void {
   if (useIsDismissed.getState()) return;
   useIsDismissed.setState(true, true);
   const { cursor, opening } = session.getState();

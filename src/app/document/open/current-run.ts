@@ -9,7 +9,7 @@ import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { pressPairs } from '../session/hide-result.ts';
-import { questionPairs } from '../session/link-question.ts';
+import { questionLinkParams } from '../session/link-question.ts';
 import { session } from '../session/session.ts';
 import { timelinePairs } from '../session/timeline-view.ts';
 import { type Pane, useUi } from '../session/ui.ts';
@@ -50,7 +50,7 @@ export function shownPairs(): LinkView {
     ...((figure === PLOT_FIGURE || figure === DIAGRAM_FIGURE) && { view: figure }),
     ...timelinePairs(),
     ...pressPairs(),
-    ...questionPairs(),
+    ...questionLinkParams(),
   };
 }
 

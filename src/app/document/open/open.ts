@@ -18,7 +18,7 @@ import { NO_LESSON, type Pane, type Ui, useUi } from '../session/ui.ts';
 import { useSelected } from '../session/use-selected.ts';
 import type { OpenLesson } from './open-lesson.ts';
 import { type Crumb, type Page, WORKBENCH, type WorkbenchPage } from './page.ts';
-import { surround, surroundingsOf } from './surroundings.ts';
+import { sendSurroundings, surroundingsOf } from './surroundings.ts';
 import { rememberedDraft } from './writing.ts';
 
 interface Open {
@@ -75,7 +75,7 @@ const store = createStore<Open>(() => ({
   isPresenting: false,
 }));
 
-const updateSurroundings = () => surround(store.getState());
+const updateSurroundings = () => sendSurroundings(store.getState());
 store.subscribe(updateSurroundings);
 useUi.subscribe(updateSurroundings);
 watchMotion(updateSurroundings);
@@ -104,7 +104,7 @@ export function taskIn({ lesson: open }: Open) {
 }
 
 /** Whether a lesson is narrating the run. Its text and its questions then refer to the picture at the playhead. */
-export function useIsStory(): boolean {
+export function useIsNarratedByLesson(): boolean {
   return useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
 }
 

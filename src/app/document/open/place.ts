@@ -12,7 +12,7 @@ import { usePresenting } from './presenting.ts';
 const PLACE: StoredFormat = { key: 'lightcone.place', version: 1 };
 
 /** Captures the page state that the address does not contain. `notice` is shown after the reload. */
-export function place(notice?: string) {
+export function captureReloadState(notice?: string) {
   const { cursor, playing, isPausedByUser } = session.getState();
   const { dialog, tab, question, pane, figure, statechartOf } = useUi.getState();
   const ui = { dialog, tab, question, pane, figure, statechartOf };
@@ -26,7 +26,7 @@ export function place(notice?: string) {
   };
 }
 
-export type Place = ReturnType<typeof place>;
+export type Place = ReturnType<typeof captureReloadState>;
 
 export function reloadAt(here: Place): void {
   writeStored(PLACE, here);

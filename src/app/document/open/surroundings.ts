@@ -30,7 +30,7 @@ export function surroundingsOf({ lesson, isWriting, isPresenting }: Page): Surro
 }
 
 /** Sends the page's surroundings to the session if they have changed. */
-export function surround(page: Page): void {
+export function sendSurroundings(page: Page): void {
   const surroundings = surroundingsOf(page);
   const state = session.getState();
   if (!shallow(state, { ...state, ...surroundings })) session.surround(surroundings);

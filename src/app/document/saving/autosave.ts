@@ -29,7 +29,7 @@ notSaved.subscribe(retryWhileFull);
 retryWhileFull();
 
 /** Resolves when all edits so far have been written. */
-export async function keepRuns(): Promise<void> {
+export async function flushUnsavedRuns(): Promise<void> {
   if (unsaved.size > 0) writing ??= write();
   await writing;
 }
@@ -46,12 +46,12 @@ export function attachToRecord(run: SavedRun): void {
 export function saveCurrentRun(): Promise<void> {
   noteEdits(session.getState());
   noteWork(session.getState());
-  return keepRuns();
+  return flushUnsavedRuns();
 }
 
 /** Retries the writes that the browser refused, in case storage has been freed since. */
 export async function saveAgain(): Promise<void> {
-  await keepRuns();
+  await flushUnsavedRuns();
   await recoverStashed();
   writeWaiting();
 }

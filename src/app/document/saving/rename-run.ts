@@ -7,7 +7,7 @@ import { editTitle } from '../../../store/name-edits.ts';
 import { renamed } from '../../../story/origin.ts';
 import { getOpen } from '../open/open.ts';
 import { session } from '../session/session.ts';
-import { keepRuns } from './autosave.ts';
+import { flushUnsavedRuns } from './autosave.ts';
 import { readRun } from './run-text.ts';
 import { findRun, keepOrStash } from './runs-database.ts';
 
@@ -15,7 +15,7 @@ export async function renameRun(id: string, wanted: string): Promise<void> {
   const title = wanted.slice(0, MAX_TITLE_LENGTH);
   if (id === getOpen().savedId) {
     editTitle(session, title, rename);
-    return keepRuns();
+    return flushUnsavedRuns();
   }
   const run = await findRun(id);
   if (run === undefined) return;

@@ -3,7 +3,7 @@ import { ok, type Result } from '../../../core/base/result.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
 import { session } from '../session/session.ts';
-import { attachToRecord, keepRuns } from './autosave.ts';
+import { attachToRecord, flushUnsavedRuns } from './autosave.ts';
 import { placeOf } from './left-at.ts';
 import { readRun } from './run-text.ts';
 import { findRun, tryToRead } from './runs-database.ts';
@@ -16,7 +16,7 @@ export async function readSavedRun(
   id: string | undefined,
   at?: TrueTime,
 ): Promise<Result<() => void, LinkFailure> | string | undefined> {
-  await keepRuns();
+  await flushUnsavedRuns();
   const found = await tryToRead(() => findRun(id));
   if (!found.ok) return found.error;
   const run = found.value;

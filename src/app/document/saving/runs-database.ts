@@ -151,7 +151,7 @@ export async function latestRun(fits = (_: SavedRun): boolean => true): Promise<
  * Saves `content`, an edit of the record that had `baseRevision` (0 for a new run) and `baseText`. If another tab has
  * changed or deleted the record since, saves a copy instead.
  */
-export async function keepRun(content: Content, baseRevision: number, baseText?: string): Promise<SavedRun> {
+export async function saveRunRecord(content: Content, baseRevision: number, baseText?: string): Promise<SavedRun> {
   const { store, done } = await beginWrite();
   const saved = await store.get(content.id);
   const keepsId = saved === undefined ? baseRevision === 0 : mayReplace(saved, baseRevision, baseText);
@@ -167,14 +167,14 @@ export async function keepRun(content: Content, baseRevision: number, baseText?:
   return run;
 }
 
-/** Like `keepRun`, but if the write fails, the run goes to the stash and the page shows a warning. */
+/** Like `saveRunRecord`, but if the write fails, the run goes to the stash and the page shows a warning. */
 export async function keepOrStash(
   content: Content,
   baseRevision: number,
   baseText: string | undefined,
 ): Promise<SavedRun> {
   try {
-    const run = await keepRun(content, baseRevision, baseText);
+    const run = await saveRunRecord(content, baseRevision, baseText);
     if (notSaved.getState().database !== undefined) await recoverStashed();
     return run;
   } catch (error) {
@@ -232,7 +232,7 @@ async function migrateDrafts(): Promise<void> {
     const edited = Date.now() - OLD_DRAFTS.length + age;
     try {
       const { contentOfLink } = await import('./run-text.ts');
-      await keepRun({ ...(await contentOfLink(link)), id: newId(), version: VERSION, edited }, 0);
+      await saveRunRecord({ ...(await contentOfLink(link)), id: newId(), version: VERSION, edited }, 0);
       keep(key, null);
     } catch {
       // Retry next time. A full database can still be read.

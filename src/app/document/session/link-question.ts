@@ -41,7 +41,7 @@ export const typeQuestion = (typed: string): void => change({ typed });
  * The question's parameters for the address: `question` while the rest of the run is hidden, so that a reload does not
  * reveal the answer, and `asked` afterwards.
  */
-export function questionPairs(): LinkView {
+export function questionLinkParams(): LinkView {
   const { question } = currentQuestions();
   if (question === undefined) return {};
   return session.getState().isAsked ? { question } : { asked: question };
@@ -50,5 +50,5 @@ export function questionPairs(): LinkView {
 /** The question's parameters for a link made in the Share dialog. */
 export function useSharedQuestion(): LinkView {
   const { question, typed } = useLinkQuestion();
-  return typed === undefined || typed === question ? questionPairs() : { question: typed };
+  return typed === undefined || typed === question ? questionLinkParams() : { question: typed };
 }

@@ -1,7 +1,7 @@
 /** Hooks for what is told of the session's run. They compute nothing (`src/store/telling.ts` does). */
 
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { answerIn, answerWanted, toldOf } from '../../../store/telling.ts';
+import { answerIn, answerWanted, narrationOf } from '../../../store/telling.ts';
 import type { Answer } from '../../../story/answer/answer.ts';
 import type { Outcome } from '../../../story/outcome/outcome.ts';
 import { useSession } from './session.ts';
@@ -9,7 +9,7 @@ import { useVeil } from './veil.ts';
 
 /** undefined until it is known. Past the planned end, it is still the outcome at that end. */
 export function useOutcome(run: Simulation): Outcome | undefined {
-  return useSession((state) => toldOf(state, run)?.outcome);
+  return useSession((state) => narrationOf(state, run)?.outcome);
 }
 
 /** The answer to the last edit. undefined until it is known, during a drag, and while the run's future is hidden. */

@@ -3,7 +3,7 @@
 import { fetchLanguage } from '#language';
 import { languageNotLoaded } from '#strings/commands.ts';
 import { keep } from '../../base/browser/storage.ts';
-import { place, reloadAt } from '../../document/open/place.ts';
+import { captureReloadState, reloadAt } from '../../document/open/place.ts';
 import { session } from '../../document/session/session.ts';
 
 /** The native name, capitalized: `Español`. */
@@ -26,5 +26,5 @@ export async function switchLanguage(language: string): Promise<void> {
     address.searchParams.delete('lang');
     history.replaceState(history.state, '', address);
   }
-  reloadAt(place());
+  reloadAt(captureReloadState());
 }

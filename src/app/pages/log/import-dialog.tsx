@@ -11,7 +11,7 @@ import { Modal } from '../../base/controls/modal.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
 import { openDialog, useUi } from '../../document/session/ui.ts';
 import styles from './import-dialog.module.css';
-import { useReading } from './use-reading.ts';
+import { useLogImport } from './use-reading.ts';
 
 type Source =
   { readonly kind: 'text'; readonly text: string } | { readonly kind: 'files'; readonly files: readonly File[] };
@@ -45,7 +45,7 @@ export function ImportDialog() {
   const [delimiter, setDelimiter] = useState('');
   const [showsFormat, setShowsFormat] = useState(false);
   const { openFiles } = use(Shell);
-  const { problem, progress, read, cancel } = useReading();
+  const { problem, progress, read, cancel } = useLogImport();
   const open = (from: Source, ignoresClocks = false) => {
     const format = { ...(expression.trim() && { expression }), ...(delimiter.trim() && { delimiter }) };
     const files = from.kind === 'text' ? [fileOf(from.text)] : from.files;

@@ -18,7 +18,7 @@ interface Reading {
   readonly problem?: { readonly text: string; readonly hasClocks: boolean };
 }
 
-export function useReading() {
+export function useLogImport() {
   const [{ status, share, problem }, job] = useJob<Reading>({ share: 0 });
   const read = (chosen: readonly File[], asked: LogReading) =>
     job.start(async (signal, report) => {

@@ -2,7 +2,7 @@
 import { fileLacksOlderRuns } from '#strings/your-runs.ts';
 import { save } from '../../base/browser/download.ts';
 import { allDrafts } from '../../base/browser/drafts.ts';
-import { keepRuns } from '../../document/saving/autosave.ts';
+import { flushUnsavedRuns } from '../../document/saving/autosave.ts';
 import { allRuns, tryToRead } from '../../document/saving/runs-database.ts';
 import { stashedRuns, withoutStash } from '../../document/saving/stash.ts';
 import { session } from '../../document/session/session.ts';
@@ -15,7 +15,7 @@ export async function exportAll(): Promise<void> {
 }
 
 export async function allWork(): Promise<string> {
-  await keepRuns();
+  await flushUnsavedRuns();
   const read = await tryToRead(allRuns);
   if (!read.ok) session.tell(fileLacksOlderRuns);
   const runs = read.ok ? read.value : stashedRuns().map(withoutStash);

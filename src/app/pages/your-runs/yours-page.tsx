@@ -11,9 +11,16 @@ import { addDraft, allDrafts, isDraftStored } from '../../base/browser/drafts.ts
 import { askToPersist } from '../../base/browser/persist.ts';
 import { Button } from '../../base/controls/button.tsx';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
-import { keepRuns, saveAgain } from '../../document/saving/autosave.ts';
+import { flushUnsavedRuns, saveAgain } from '../../document/saving/autosave.ts';
 import { renameRun } from '../../document/saving/rename-run.ts';
-import { addRuns, allRuns, deleteRun, keepRun, type SavedRun, tryToRead } from '../../document/saving/runs-database.ts';
+import {
+  addRuns,
+  allRuns,
+  deleteRun,
+  type SavedRun,
+  saveRunRecord,
+  tryToRead,
+} from '../../document/saving/runs-database.ts';
 import { useSession } from '../../document/session/session.ts';
 import { addOwnMaps, isSaved, ownMapIds } from '../courses/own-maps.ts';
 import { NotPersistent } from '../layout/not-persistent.tsx';
@@ -65,7 +72,7 @@ export function YoursPage() {
     });
   const restore = (run: SavedRun) =>
     act(async () => {
-      await keepRun(run, 0);
+      await saveRunRecord(run, 0);
       heading.current?.focus();
       return { text: strings.restored(run.title || strings.untitled) };
     });
@@ -204,7 +211,7 @@ function hasWork(runs: readonly SavedRun[]): boolean {
 
 function readAll(): Promise<Result<readonly SavedRun[], string>> {
   return tryToRead(async () => {
-    await keepRuns();
+    await flushUnsavedRuns();
     return allRuns();
   });
 }

@@ -11,7 +11,7 @@ import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts
 import { MAX_ORDINAL } from '../../../core/sim/goal/read-goal.ts';
 import { messagesIn, processesIn, startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { withRolesResolved } from '../../../core/sim/staging/roles.ts';
-import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { toUnresolvedLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import { addFault } from '../../../store/edits.ts';
 import { whyExcluded } from '../../../story/excluded-fault.ts';
@@ -64,7 +64,7 @@ function onProcess(run: Simulation, point: EditPoint, line: Fault): Placed {
   const { obstacle, note, label } = faultOffer(point, '', plain.value);
   // A fault that the model has shortened would not be what the action's title says.
   const reason = obstacle ?? note;
-  const edit = addFault(staged({ line: startingAt(line, at) }, scenario));
+  const edit = addFault(toUnresolvedLine({ line: startingAt(line, at) }, scenario));
   return reason === undefined ? ok({ title: label, label, edit }) : fail(reason);
 }
 
@@ -75,7 +75,7 @@ function onMessage(run: Simulation, point: EditPoint, line: Fault, messages: str
   const isSpared = (send: EventId) => !faultsOnSend(run.trace, run.scenario, send).some(({ kind }) => kind === 'drop');
   const spared = ahead.findIndex(isSpared);
   const message = what === messages ? what : `${ordinal(1 + (spared < 0 ? ahead.length : spared))} ${what}`;
-  const fault = staged({ line: { ...startingAt(line, point.at), message } }, point.scenario);
+  const fault = toUnresolvedLine({ line: { ...startingAt(line, point.at), message } }, point.scenario);
   return waiting(run, point, fault, { kind: 'message', isAhead: spared >= 0 });
 }
 
@@ -93,7 +93,7 @@ function atEvent(run: Simulation, point: EditPoint, line: Fault, event: string, 
     return size === 1 ? what : `${ordinal(size)} ${what}`;
   });
   const condition = [...skipped, event].join(THEN);
-  const placed = waiting(run, point, staged({ line, condition }, scenario), {
+  const placed = waiting(run, point, toUnresolvedLine({ line, condition }, scenario), {
     kind,
     isAhead: all.length >= past + count,
   });

@@ -4,7 +4,7 @@ import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
 import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { messagesIn } from '../../../core/sim/staging/lines.ts';
-import { hitsMany, writtenOf } from '../../../core/sim/staging/written.ts';
+import { hitsAllOfKind, writtenOf } from '../../../core/sim/staging/written.ts';
 import { NOUNS } from '../../../story/faults/awaited-event.ts';
 import { originOf } from '../../../story/origin.ts';
 import { counted, matchingEvents } from './matching-events.ts';
@@ -43,7 +43,7 @@ export function isWaitingAt({ from, until }: Wait, at: TrueTime): boolean {
 /** Whether it has a condition, or is on the next message of a kind. */
 export function canWait(fault: Fault): boolean {
   const { line, condition } = writtenOf(fault);
-  return condition !== undefined || (messagesIn(line) !== undefined && !hitsMany(fault));
+  return condition !== undefined || (messagesIn(line) !== undefined && !hitsAllOfKind(fault));
 }
 
 /** The time of the last of the events that a condition skips. */

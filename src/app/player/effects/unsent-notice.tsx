@@ -3,7 +3,7 @@ import * as strings from '#strings/answer.ts';
 import { isNotSent } from '#strings/faults.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
-import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
+import { isSameLine, plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import type { Session } from '../../../store/session/state.ts';
 import { removeRequest } from '../../../store/setting-edits.ts';
 import type { Unsent } from '../../../story/outcome/unsent.ts';
@@ -49,9 +49,9 @@ export function UnsentNotice({ unsent, isBrief = false }: UnsentNoticeProps) {
  * For a request whose condition is no longer met: the time at which it was due before the edit, from the undo history.
  */
 function formerTime({ past, simulation }: Session, { request }: Unsent): TrueTime | undefined {
-  if (dueOf(request) !== undefined) return undefined;
+  if (plannedTimeOf(request) !== undefined) return undefined;
   const lines = past.flatMap(({ scenario }) => scenario.workload.filter((one) => isSameLine(one, request)));
-  return lines.map(dueOf).findLast((at) => at !== undefined && at < simulation.scenario.duration);
+  return lines.map(plannedTimeOf).findLast((at) => at !== undefined && at < simulation.scenario.duration);
 }
 
 function send({ entry, request }: Unsent, at: TrueTime | undefined): void {

@@ -3,7 +3,7 @@ import * as strings from '#strings/staging.ts';
 import type { Fault, Micros } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import { staged } from '../../../core/sim/staging/written.ts';
+import { toUnresolvedLine } from '../../../core/sim/staging/written.ts';
 import { endsOf, fateOf } from '../../../story/find-messages.ts';
 import { withNames } from '../../../story/names.ts';
 import { likeMessage } from '../../../story/staging/name-event.ts';
@@ -39,7 +39,7 @@ export function likeOffers(
   const { from, to } = endsOf(run.trace, send);
   const point = pointAt(run, send);
   const offer = (title: string, message: string): Offer => {
-    const fault = staged<Fault>({ line: { ...action, message, at: point.at } }, run.scenario);
+    const fault = toUnresolvedLine<Fault>({ line: { ...action, message, at: point.at } }, run.scenario);
     return faultOffer(point, withNames(run, title), fault);
   };
   const title = action.kind === 'drop' ? strings.dropAll : strings.delayAll;

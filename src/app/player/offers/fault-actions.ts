@@ -3,11 +3,11 @@
 import * as strings from '#strings/faults.ts';
 import type { Fault, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
-import { dueOf } from '../../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import { addFault, changeFault, removeFault, setModel } from '../../../store/edits.ts';
 import type { EditOptions } from '../../../store/session/editing.ts';
 import { fittedToModel } from '../../../story/excluded-fault.ts';
-import { editAt, now } from '../../document/session/edit-at.ts';
+import { currentEditTime, editAt } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';
 import { titleOf } from './fault-title.ts';
 import { withFixedProcesses } from './fault-wordings.ts';
@@ -15,11 +15,11 @@ import { withFixedProcesses } from './fault-wordings.ts';
 export function add(wanted: Fault, options?: EditOptions): void {
   const fault = fittedToModel(wanted, session.getState().simulation.scenario);
   const label = titleOf(session.getState().simulation, fault);
-  editAt(dueOf(fault) ?? 0, addFault(fault), label, options);
+  editAt(plannedTimeOf(fault) ?? 0, addFault(fault), label, options);
 }
 
 /** Makes a process act by adding a `trigger` for one of its timers. */
-export function prompt(process: ProcessId, timer: string, at: number = now()): void {
+export function promptProcess(process: ProcessId, timer: string, at: number = currentEditTime()): void {
   add({ kind: 'trigger', process, timer, at });
 }
 
@@ -57,5 +57,9 @@ export function partition(drawn: readonly (readonly ProcessId[])[]): void {
   const { clients } = session.getState().simulation.scenario;
   const hidden = clients.filter((id) => !drawn.flat().includes(id));
   const [largest] = drawn.toSorted((a, b) => b.length - a.length);
-  add({ kind: 'partition', at: now(), groups: drawn.map((side) => (side === largest ? [...side, ...hidden] : side)) });
+  add({
+    kind: 'partition',
+    at: currentEditTime(),
+    groups: drawn.map((side) => (side === largest ? [...side, ...hidden] : side)),
+  });
 }

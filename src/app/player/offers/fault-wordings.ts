@@ -7,7 +7,14 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { aimedAt } from '../../../core/sim/engine/script.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { endingOf, messagesIn, processesIn, startingAt, without } from '../../../core/sim/staging/lines.ts';
-import { hasBegun, hitsMany, isUnresolved, staged, withoutIt, writtenOf } from '../../../core/sim/staging/written.ts';
+import {
+  hasBegun,
+  hitsAllOfKind,
+  isUnresolved,
+  toUnresolvedLine,
+  withoutIt,
+  writtenOf,
+} from '../../../core/sim/staging/written.ts';
 import { canFollow, eventFor, type Following, rolesFor } from '../../../store/stage-edit.ts';
 import { eventWords } from '../../../story/faults/staged-label.ts';
 import { withNames } from '../../../story/names.ts';
@@ -30,7 +37,7 @@ export function withFixedProcesses(fault: Fault, cast: Scenario): Fault {
   });
   const plain = without(fault, 'staged');
   const named = { ...(ends ? { ...without(plain, 'until'), ends } : plain), ...(message && { message }) };
-  return staged({ line: named }, cast);
+  return toUnresolvedLine({ line: named }, cast);
 }
 
 /** The ways to tie a fault to a role or an event. A wording is made only when it is chosen, since that takes trial runs. */
@@ -61,9 +68,9 @@ export function fixedWordings(run: Simulation, fault: Fault): readonly Wording[]
   const plain = without(fault, 'staged');
   const wording = (title: string, written: Written<Fault>) => ({
     title: withNames(run, title),
-    fault: staged(written, run.scenario),
+    fault: toUnresolvedLine(written, run.scenario),
   });
-  if (aimedAt(fault) !== undefined && !hitsMany(fault))
+  if (aimedAt(fault) !== undefined && !hitsAllOfKind(fault))
     return [wording(strings.fixTheMessage, { line: without(plain, 'until') })];
   const { afterEvent } = fault;
   const timed = {

@@ -4,7 +4,7 @@ import type { Request, TrueTime } from '../../../core/model/scenario.ts';
 import { requestText } from '../../../core/model/trace/operation-text.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { startingAt, timesOf, without } from '../../../core/sim/staging/lines.ts';
-import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
+import { hasBegun, plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import { changeRequest, removeRequest } from '../../../store/setting-edits.ts';
 import { withNames } from '../../../story/names.ts';
 import { session } from '../../document/session/session.ts';
@@ -18,7 +18,7 @@ export function requestLabel(run: Simulation, request: Request): string {
 export function drawnRequest({ scenario }: Simulation, request: Request): Request {
   const hasServer = hasBegun(request) || request.via === request.staged?.line.via;
   const plain = without(hasServer ? request : without(request, 'via'), 'staged');
-  return startingAt(plain, Math.min(dueOf(request) ?? 0, scenario.duration));
+  return startingAt(plain, Math.min(plannedTimeOf(request) ?? 0, scenario.duration));
 }
 
 /** Moves a request to a fixed time, which replaces its condition. If the time is the same, the request is unchanged. */

@@ -3,7 +3,7 @@ import * as strings from '#strings/topic-controls.ts';
 import type { Fault, ProcessId, Request, Scenario } from '../../../core/model/scenario.ts';
 import { printOperation } from '../../../core/scenario/text/print.ts';
 import { inReach, withStatus } from '../../../core/sim/define/obstacles.ts';
-import { REST, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { REST, toUnresolvedLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import type { Edit } from '../../../store/edits.ts';
@@ -163,7 +163,7 @@ function isolatedWith(client: ProcessId, isolation: Fault, scenario: Scenario): 
   const side = [process, client];
   const others = [...scenario.processes, ...scenario.clients].filter((id) => !side.includes(id));
   const groups = [side, scenario.processes.includes(process) ? others : [REST]];
-  return staged<Fault>({ line: { ...times, kind: 'partition', groups }, condition }, scenario);
+  return toUnresolvedLine<Fault>({ line: { ...times, kind: 'partition', groups }, condition }, scenario);
 }
 
 const unchanged: Edit = (same) => same;

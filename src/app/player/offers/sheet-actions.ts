@@ -11,7 +11,7 @@ import { redraw } from '../../../store/redraw.ts';
 import { excludedFault } from '../../../story/excluded-fault.ts';
 import { nameOf } from '../../../story/names.ts';
 import { session } from '../../document/session/session.ts';
-import { prompt } from './fault-actions.ts';
+import { promptProcess } from './fault-actions.ts';
 
 /** `cuts` are the paths of the author's cuts, if a picture shows them. */
 export function draw(change: Redrawing, cuts?: readonly CutPath[]): void {
@@ -35,7 +35,7 @@ export function draw(change: Redrawing, cuts?: readonly CutPath[]): void {
 /** Only starts the action. The network, or the user's next moves, decide when its message arrives. */
 function promptFor({ protocol, scenario }: Simulation, { from, to }: Stroke): void {
   const found = promptsOf(protocol, from.process, scenario.processes).find((one) => one.to === to?.process);
-  if (found !== undefined) prompt(from.process, found.name, from.at);
+  if (found !== undefined) promptProcess(from.process, found.name, from.at);
 }
 
 function isUp(run: Simulation, { process, at }: Spot): boolean {

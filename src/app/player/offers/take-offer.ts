@@ -2,9 +2,9 @@
 
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import { dueOf } from '../../../core/sim/staging/written.ts';
+import { plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import type { EditOptions } from '../../../store/session/editing.ts';
-import { editAt, now } from '../../document/session/edit-at.ts';
+import { currentEditTime, editAt } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 import { cutOffer, isolateOffer, pauseOffer } from './target-offers.ts';
@@ -13,11 +13,11 @@ import { cutOffer, isolateOffer, pauseOffer } from './target-offers.ts';
 export function editPoint(at?: TrueTime): EditPoint {
   const { simulation, cursor } = session.getState();
   const { protocol, scenario, trace } = simulation;
-  return { protocol, scenario, trace, world: worldAt(simulation, at ?? cursor), at: at ?? now() };
+  return { protocol, scenario, trace, world: worldAt(simulation, at ?? cursor), at: at ?? currentEditTime() };
 }
 
 export function takeOffer({ obstacle, fault, edit, label }: Offer, options?: EditOptions): void {
-  if (obstacle === undefined) editAt((fault && dueOf(fault)) ?? now(), edit, label, options);
+  if (obstacle === undefined) editAt((fault && plannedTimeOf(fault)) ?? currentEditTime(), edit, label, options);
   else session.tell(obstacle);
 }
 

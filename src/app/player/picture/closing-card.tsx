@@ -9,7 +9,7 @@ import { useTask } from '../../../scheduling/use-task.ts';
 import { tellClosing } from '../../../tell/tell-closing.ts';
 import { drawnLayer } from '../../../views/shapes.tsx';
 import { useSize } from '../../../views/ui/use-size.ts';
-import { leaveClosing } from '../../document/open/closing.ts';
+import { dismissClosingSlide } from '../../document/open/closing.ts';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import styles from './closing-card.module.css';
@@ -43,7 +43,7 @@ export function ClosingCard({ figure }: { readonly figure: string | undefined })
             {slide.layers.map(drawnLayer)}
           </svg>
           {button(slide.panels.why, strings.goThere, () => session.seek(closing.at))}
-          {button(slide.panels.end, strings.showFigure, leaveClosing)}
+          {button(slide.panels.end, strings.showFigure, dismissClosingSlide)}
         </section>
       )}
     </div>
@@ -53,8 +53,10 @@ export function ClosingCard({ figure }: { readonly figure: string | undefined })
 /** A selection, a menu and an armed tool are about something in the figure. */
 function leaveWhenPointedAt(): () => void {
   const stops = [
-    session.subscribe((now, before) => now.selection && now.selection !== before.selection && leaveClosing()),
-    useUi.subscribe((now, before) => (now.aim || (now.popover && now.popover !== before.popover)) && leaveClosing()),
+    session.subscribe((now, before) => now.selection && now.selection !== before.selection && dismissClosingSlide()),
+    useUi.subscribe(
+      (now, before) => (now.aim || (now.popover && now.popover !== before.popover)) && dismissClosingSlide(),
+    ),
   ];
   return () => {
     for (const stop of stops) stop();

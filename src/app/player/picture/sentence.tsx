@@ -10,7 +10,7 @@ import { FONTS, textWidth } from '../../../draw/text.ts';
 import { awaitsUser } from '../../../store/live.ts';
 import { isCatchingUp } from '../../../store/session/state.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { useIsClosing } from '../../document/open/closing.ts';
+import { useShowsClosingSlide } from '../../document/open/closing.ts';
 import { editSentence, useCanMark } from '../../document/open/marking.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { useCursor, useSimulation, useWithPlayhead } from '../../document/session/session.ts';
@@ -32,7 +32,7 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
   const isSilent = (useVeil() === 'later step' && moment === undefined) || isComing;
   const { parts: told, ...dated } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
   const isPresented = useUi((state) => state.isStepwise);
-  const isClosing = useIsClosing();
+  const isClosing = useShowsClosingSlide();
   const isAtRest = useWithPlayhead(awaitsUser) && !isPresented && !isClosing;
   const { date, age } = isAtRest ? { date: strings.awaitsUser, age: 'past' } : dated;
   const parts = isSilent ? [] : told.map((part) => ({ ...part, text: withUnbrokenVectors(part.text) }));

@@ -8,8 +8,8 @@ import { StatechartFigure } from '../../../views/statechart/statechart-figure.ts
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
-import { useIsClosing } from '../../document/open/closing.ts';
-import { useIsStory } from '../../document/open/open.ts';
+import { useShowsClosingSlide } from '../../document/open/closing.ts';
+import { useIsNarratedByLesson } from '../../document/open/open.ts';
 import { useHasHold } from '../../document/session/session.ts';
 import { useOutcome } from '../../document/session/told.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
@@ -51,10 +51,10 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const atPlayhead = useAtPlayhead();
   const outcome = useOutcome(atPlayhead.simulation);
   // A lesson's own questions are answered by a press on the scene.
-  const isStory = useIsStory();
+  const isStory = useIsNarratedByLesson();
   const Scene = useHasHold() && !isStory ? use(HeldScene) : RunScene;
   const isPaired = useUi(({ shownPane }) => shownPane === 'both') && !isStory;
-  const isClosing = useIsClosing() && outcome !== undefined;
+  const isClosing = useShowsClosingSlide() && outcome !== undefined;
   return (
     <div className={classes(controls.column, styles.scene)}>
       <Scene

@@ -1,7 +1,7 @@
 /** Chooses the requests to show on the strip's request track. */
 import { useMemo } from 'react';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
+import { isSameLine, plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import { originOf } from '../../../story/origin.ts';
 import { unsentRequests } from '../../../story/outcome/unsent.ts';
 import type { TrackRequests } from '../../../views/timeline/fault-track/line-clips.ts';
@@ -32,7 +32,7 @@ export function useTrackRequests(run: Simulation): TrackRequests | undefined {
       if (!('at' in request.when)) return [];
       const isOwn = origin.ownRequests.some((one) => isSameLine(one, base.scenario.workload[entry]));
       const isUnsent = unsent.some((one) => one.entry === entry);
-      const isHidden = until !== undefined && (dueOf(request) ?? Number.POSITIVE_INFINITY) > until;
+      const isHidden = until !== undefined && (plannedTimeOf(request) ?? Number.POSITIVE_INFINITY) > until;
       if (!isOwn && !isUnsent && (!showsAll || isHidden)) return [];
       return { entry, isUnsent, request: drawnRequest(run, request), label: requestLabel(run, request) };
     });

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { isOverTime } from '../../../draw/scene/over-time.ts';
 import { DIAGRAM_FIGURE, type FigureTitle, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { type MapFault, mapFaultOf, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
-import { useIsStory } from '../../document/open/open.ts';
+import { useIsNarratedByLesson } from '../../document/open/open.ts';
 import { session, useHasHold, useSession } from '../../document/session/session.ts';
 import { type Pane, useUi } from '../../document/session/ui.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
@@ -51,7 +51,7 @@ export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): 
   const usual = opensBoth ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
   const pane = fixed?.pane ?? chosenPane ?? usual;
   // A lesson's text speaks of the figure that its step names.
-  const isPaired = !useIsStory() && pane === 'both' && named?.id !== DIAGRAM_FIGURE;
+  const isPaired = !useIsNarratedByLesson() && pane === 'both' && named?.id !== DIAGRAM_FIGURE;
   const offered = isPaired ? figures.filter(({ id }) => !overTime.includes(id)) : figures;
   const standIn =
     isPaired && overTime.includes(named?.id ?? '') ? (figureNamed(offered, 'scene') ?? offered[0]) : undefined;

@@ -3,7 +3,7 @@
 import * as strings from '#strings/popover.ts';
 import type { Fault } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { toUnresolvedLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { titleOf } from '../offers/fault-title.ts';
@@ -16,7 +16,7 @@ export function ClockAmount({ index, fault }: { readonly index: number; readonly
   const maxJumpMs = before.scenario.network.delay[1] / 1000;
   const change = (amount: { readonly by: number } | { readonly ppm: number }, settled: boolean) => {
     const { line, condition } = writtenOf(fault);
-    const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
+    const next = toUnresolvedLine({ line: { ...line, ...amount }, condition }, before.scenario);
     session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), {
       settled,
       deselects: 'process',

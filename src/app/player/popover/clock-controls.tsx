@@ -7,7 +7,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import { boundedFrom, MAX_DRIFT_PPM } from '../../../core/scenario/validate/check-model.ts';
 import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import styles from '../../../views/ui/controls.module.css';
-import { now } from '../../document/session/edit-at.ts';
+import { currentEditTime } from '../../document/session/edit-at.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { jumpOffers } from '../offers/clock-offers.ts';
@@ -27,7 +27,7 @@ interface ClockControlsProps {
 /** Until the user changes a value it follows the run, which may not be computed up to the playhead yet. */
 export function ClockControls({ process, offset, drift }: ClockControlsProps) {
   const jump = useSession(({ simulation: { scenario } }) =>
-    now() >= boundedFrom(scenario.model) ? scenario.network.delay[1] : undefined,
+    currentEditTime() >= boundedFrom(scenario.model) ? scenario.network.delay[1] : undefined,
   );
   const jumps = useOffers((point) => jumpOffers(point, process));
   const [index] = useState(() => latestSkewOf(process));
@@ -55,7 +55,7 @@ export function ClockControls({ process, offset, drift }: ClockControlsProps) {
 function latestSkewOf(process: ProcessId): number {
   const { faults } = session.getState().simulation.scenario;
   return faults.findLastIndex(
-    (one) => one.kind === 'skew' && one.process === process && !isUnresolved(one) && one.at <= now(),
+    (one) => one.kind === 'skew' && one.process === process && !isUnresolved(one) && one.at <= currentEditTime(),
   );
 }
 
@@ -74,7 +74,7 @@ function Skew({
     setDragged(settled ? undefined : ms);
     setEditedSkew(settled ? ms : settledSkew);
     const by = Math.round((ms - settledSkew) * 1000);
-    add({ kind: 'skew', process, by, at: now() }, { settled, deselects: 'process' });
+    add({ kind: 'skew', process, by, at: currentEditTime() }, { settled, deselects: 'process' });
   };
   return <SkewRow {...{ process, skew, settledSkew, bounds }} onChange={skewBy} />;
 }
@@ -84,7 +84,7 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
   const ppm = editedDrift ?? drift;
   const driftAt = (value: number, settled: boolean) => {
     setEditedDrift(value);
-    add({ kind: 'drift', process, ppm: value, at: now() }, { settled, deselects: 'process' });
+    add({ kind: 'drift', process, ppm: value, at: currentEditTime() }, { settled, deselects: 'process' });
   };
   return <DriftRow {...{ process, ppm, isBounded }} onChange={driftAt} />;
 }

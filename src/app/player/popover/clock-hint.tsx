@@ -9,7 +9,7 @@ import { type ClockChange, withClockChange } from '../../../story/clocks/clock-c
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Button } from '../../base/controls/button.tsx';
-import { editAt, now } from '../../document/session/edit-at.ts';
+import { currentEditTime, editAt } from '../../document/session/edit-at.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { answersTo } from '../background/answers-to.ts';
@@ -29,7 +29,7 @@ export function ClockHint({ process }: { readonly process: ProcessId }) {
   const run = useSimulation();
   const scenario = useSession(({ simulation }) => sourceOf(simulation.scenario));
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edited run needs a new answer
-  const advice = useDerived(useMemo(() => adviceFor({ process, at: now() }), [process, scenario]));
+  const advice = useDerived(useMemo(() => adviceFor({ process, at: currentEditTime() }), [process, scenario]));
   const { use, best } = advice ?? {};
   const apply = (change: ClockChange) => {
     editAt(change.fault.at, (before) => withClockChange(before, change), changeTitle(run, change), {

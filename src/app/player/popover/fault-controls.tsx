@@ -8,7 +8,7 @@ import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
-import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { isUnresolved, toUnresolvedLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import { isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
 import { addFault, changeFault } from '../../../store/edits.ts';
 import { following } from '../../../store/stage-edit.ts';
@@ -129,7 +129,7 @@ const COPY_AFTER = 500_000;
 function later(fault: Fault): Fault {
   const { line, condition } = writtenOf(fault);
   const moved = startingAt(without(line, 'afterEvent'), line.at + COPY_AFTER);
-  return staged({ line: moved, condition }, session.getState().simulation.scenario);
+  return toUnresolvedLine({ line: moved, condition }, session.getState().simulation.scenario);
 }
 
 interface FaultLineProps {

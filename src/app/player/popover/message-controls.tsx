@@ -27,7 +27,7 @@ import { DeleteStroke } from './delete-stroke.tsx';
 import { CrashButtons, LikeButtons } from './event-faults.tsx';
 import { MessageFields } from './message-fields.tsx';
 import { OfferButtons, Offers, Reasons, useOffers } from './offer-buttons.tsx';
-import { Rare } from './rare.tsx';
+import { CollapsedSection } from './rare.tsx';
 import menu from './target-popover.module.css';
 
 const USUAL_DELAY_MS = 100;
@@ -63,10 +63,10 @@ export function MessagePanel({ target }: { readonly target: Extract<Target, { re
       <MessageFields address={message} type={trace.word(send)} payload={payload ?? null} />
       {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}
       <DeleteStroke target={target} />
-      <Rare>
+      <CollapsedSection>
         {isEditable && from !== to && <OtherFaults {...sent} />}
         <MarkButtons target={target} />
-      </Rare>
+      </CollapsedSection>
     </>
   );
 }

@@ -5,7 +5,7 @@ import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../..
 import { abridged } from '../../../core/base/words.ts';
 import type { Json } from '../../../core/model/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { Rare } from './rare.tsx';
+import { CollapsedSection } from './rare.tsx';
 import styles from './target-popover.module.css';
 
 const MAX_ROWS = 10;
@@ -44,12 +44,12 @@ export function MessageFields({ address, type, payload }: MessageFieldsProps) {
         </tbody>
       </table>
       {isCut && (
-        <Rare title={strings.messageContent}>
+        <CollapsedSection title={strings.messageContent}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
           <section className={controls.payload} tabIndex={0} aria-label={strings.messageContent}>
             {stringifyExact(payload, 1)}
           </section>
-        </Rare>
+        </CollapsedSection>
       )}
     </>
   );

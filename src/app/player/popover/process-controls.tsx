@@ -23,7 +23,7 @@ import { ClientRequest } from './client-request.tsx';
 import { ClockControls } from './clock-controls.tsx';
 import { Offers, useOffers } from './offer-buttons.tsx';
 import { ProcessName } from './process-name.tsx';
-import { Rare } from './rare.tsx';
+import { CollapsedSection } from './rare.tsx';
 import menu from './target-popover.module.css';
 
 const BUTTON_LABELS = [
@@ -81,7 +81,7 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
       {hadRow && <ProcessFacts process={state} protocol={protocol} />}
       {isSimulated() && <Requests state={state} />}
       {!hadRow && <UsualFaults state={state} />}
-      <Rare>
+      <CollapsedSection>
         <Offers offers={rare} />
         <div className={styles.prompts}>
           {!state.client && hasStatechart && (
@@ -100,7 +100,7 @@ export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) 
           <ResetPlace process={process} />
         </div>
         <MarkButtons target={{ kind: 'process', process }} />
-      </Rare>
+      </CollapsedSection>
     </>
   );
 }

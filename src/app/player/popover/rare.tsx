@@ -3,7 +3,13 @@ import type { ReactNode } from 'react';
 import { rareActions } from '#strings/popover.ts';
 import styles from './target-popover.module.css';
 
-export function Rare({ title = rareActions, children }: { readonly title?: string; readonly children: ReactNode }) {
+export function CollapsedSection({
+  title = rareActions,
+  children,
+}: {
+  readonly title?: string;
+  readonly children: ReactNode;
+}) {
   return (
     <details className={styles.rare}>
       <summary>{title}</summary>

@@ -1,7 +1,7 @@
 /** The row of a request on the track, which moves or deletes it. */
 import * as strings from '#strings/popover.ts';
 import { timesOf } from '../../../core/sim/staging/lines.ts';
-import { now } from '../../document/session/edit-at.ts';
+import { currentEditTime } from '../../document/session/edit-at.ts';
 import { useLiveSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { drawnRequest, dropRequest, moveRequest } from '../offers/request-actions.ts';
@@ -27,7 +27,7 @@ export function WorkloadRow({ entry }: { readonly entry: number }) {
     nudge(strings.justEarlier, at - NUDGE),
     nudge(strings.justLater, at + NUDGE),
     { title: strings.deleteLabel, press: closing(() => dropRequest(entry)) },
-    { title: strings.toThePlayhead, press: closing(() => moveRequest(entry, now(), true)) },
+    { title: strings.toThePlayhead, press: closing(() => moveRequest(entry, currentEditTime(), true)) },
   ];
   return <ActionRow actions={actions} hasPanel={false} />;
 }

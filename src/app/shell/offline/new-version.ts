@@ -4,14 +4,17 @@
  */
 import * as strings from '#strings/shell.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
-import { type Place, place, reloadAt } from '../../document/open/place.ts';
+import { captureReloadState, type Place, reloadAt } from '../../document/open/place.ts';
 
 /** The version that this tab last reloaded for, to prevent a reload loop. */
 const TRIED = 'lightcone.version';
 
 export function watchForNewVersion(): void {
   // The place is captured now, before the page closes the dialog that failed.
-  addEventListener('vite:preloadError', () => void reloadIfNewer(place(strings.lightconeWasUpdatedYourWork)));
+  addEventListener(
+    'vite:preloadError',
+    () => void reloadIfNewer(captureReloadState(strings.lightconeWasUpdatedYourWork)),
+  );
 }
 
 async function reloadIfNewer(here: Place): Promise<void> {

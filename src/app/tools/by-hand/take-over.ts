@@ -6,7 +6,7 @@ import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold } from '../../.
 import { withRoomForMove } from '../../../core/hand/room-for-moves.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import { dueOf, isSameScenario } from '../../../core/sim/staging/written.ts';
+import { isSameScenario, plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';
 import type { Edit } from '../../../store/edits.ts';
@@ -73,7 +73,7 @@ export function goTo(at: TrueTime): void {
   session.pause(at);
   const { scenario } = session.getState().simulation;
   // If this move triggers a staged fault or request, step past that too, so that the next move comes after it.
-  if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.met && dueOf(line) === at + 1))
+  if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.met && plannedTimeOf(line) === at + 1))
     session.seek(at + 1);
   const hold = holdAt(scenario, at);
   if (hold === undefined) return;

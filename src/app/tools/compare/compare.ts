@@ -32,7 +32,7 @@ import { createSnapshots } from '../../base/browser/snapshots.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { subjectOf } from '../../document/catalog/read-subject.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
-import { keepRuns } from '../../document/saving/autosave.ts';
+import { flushUnsavedRuns } from '../../document/saving/autosave.ts';
 import { noteWork } from '../../document/saving/edited.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
 import { session } from '../../document/session/session.ts';
@@ -144,7 +144,7 @@ export function setComparedRun(store: SideBySideStore, side: SideName, subject: 
   const lineage = (isAnotherRun(before, subject) ? undefined : known[side]) ?? newLineage();
   known[side] = lineage;
   noteWork({ simulation: store.getState()[side], lineage, cursor: store.getState().cursor });
-  void keepRuns();
+  void flushUnsavedRuns();
 }
 
 export function showMaps(store: SideBySideStore, map: MapFault | undefined): void {

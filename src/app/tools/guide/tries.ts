@@ -10,13 +10,13 @@ import type { Fault, Scenario, TrueTime } from '../../../core/model/scenario.ts'
 import { editText } from '../../../core/scenario/text/edit-text.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
-import { asMeant } from '../../../core/sim/define/runs.ts';
+import { textWithRolesAndConditions } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry, GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import type { Catalog } from '../../../core/sim/protocol.ts';
 import { endingOf, timesOf } from '../../../core/sim/staging/lines.ts';
-import { dueOf, writtenOf } from '../../../core/sim/staging/written.ts';
+import { plannedTimeOf, writtenOf } from '../../../core/sim/staging/written.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { questionOfTry } from '../../../story/guess.ts';
 import { applyChange, type Change } from './change.ts';
@@ -34,7 +34,7 @@ const ACTION_AND_OUTCOME = /^(.*?)(?:: |：)(.*)$/;
 
 /** The tries declared in a gallery run's header. */
 export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] {
-  const before = parseExactText(asMeant(run), catalog);
+  const before = parseExactText(textWithRolesAndConditions(run), catalog);
   return run.tries.flatMap((one) => {
     const after = triedScenario(run, one, catalog);
     if (!before.ok || !after.ok || isSame(before.value, after.value)) return [];
@@ -46,7 +46,7 @@ export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] 
 export function triedScenario(run: GalleryRun, { edit }: GalleryTry, catalog: Catalog): Result<Scenario, string> {
   const edited = editText(run.text, edit);
   if (!edited.ok) return edited;
-  const parsed = parseExactText(asMeant(run, edited.value), catalog);
+  const parsed = parseExactText(textWithRolesAndConditions(run, edited.value), catalog);
   return parsed.ok ? parsed : fail(parsed.error.map(problemText).join('; '));
 }
 
@@ -124,7 +124,7 @@ export function commonTries(
 
 /** When a run gets busy: at its first request, or else just after its first message is sent. */
 export function startOfWork({ scenario, trace }: Simulation): TrueTime {
-  const times = scenario.workload.flatMap((request) => dueOf(request) ?? []);
+  const times = scenario.workload.flatMap((request) => plannedTimeOf(request) ?? []);
   if (times.length > 0) return Math.min(...times);
   for (let id = 0; id < Math.min(trace.length, FIRST_EVENTS); id += 1)
     if (trace.kind(id) === 'send') return (Math.floor(trace.at(id) / MS) + 1) * MS;

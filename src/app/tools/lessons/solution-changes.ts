@@ -5,7 +5,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { printSettings } from '../../../core/scenario/text/print.ts';
 import { resolveOptions } from '../../../core/sim/engine/resolve-options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { unresolved } from '../../../core/sim/staging/written.ts';
+import { withUnresolvedLines } from '../../../core/sim/staging/written.ts';
 import { announceFault, faultLabels } from '../../../story/faults/fault-label.ts';
 import { optionText } from '../../../story/option-text.ts';
 
@@ -17,8 +17,8 @@ export function solutionChanges(before: Scenario, after: Scenario, protocol: Pro
     .map((one) =>
       strings.optionChanged(one.title, optionText(one, values[one.id]), optionText(one, oldValues[one.id])),
     );
-  const oldParts = partsOf(unresolved(before), protocol);
-  const parts = partsOf(unresolved(after), protocol);
+  const oldParts = partsOf(withUnresolvedLines(before), protocol);
+  const parts = partsOf(withUnresolvedLines(after), protocol);
   return [
     ...options,
     ...oldParts.filter((part) => !parts.includes(part)).map((part) => strings.partRemoved(part)),

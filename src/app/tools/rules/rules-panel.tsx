@@ -14,7 +14,7 @@ import { lastDeparture } from '../../../core/sim/engine/departures.ts';
 import { keyDecision } from '../../../story/moments/decision-telling.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { useIsStory } from '../../document/open/open.ts';
+import { useIsNarratedByLesson } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useMoment } from '../../player/picture/use-moment.ts';
@@ -31,7 +31,7 @@ export function RulesPanel() {
   const changed = [...Object.keys(changes), ...changedRuleIds(scenario)];
   const lang = langOf(`protocol:${protocol.id}`);
   // The runs that the search and the flaws offer would take the place of the lesson's.
-  const isStory = useIsStory();
+  const isStory = useIsNarratedByLesson();
   const drafts = useRuleDrafts();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => reveal(panel.current, current), [current]);

@@ -2,7 +2,7 @@
 
 import { expose } from 'comlink';
 import * as strings from '#strings/explore.ts';
-import { isAboutChange, keptFor } from '../../../analysis/explore/breaking/bases.ts';
+import { canUseOtherScenario, counterexamplesFor } from '../../../analysis/explore/breaking/bases.ts';
 import { createBreaker } from '../../../analysis/explore/breaking/search.ts';
 import type { Lead } from '../../../analysis/explore/breaking/tries.ts';
 import { firstHitOf, triesOf } from '../../../analysis/explore/search.ts';
@@ -65,8 +65,9 @@ async function open({ text, own, targets: wanted, space }: ExploreRequest) {
   );
   if (targets.length === 0) throw new Error(strings.whatWasAskedForDoes);
   const shard = { index: 0, count: 1 };
-  const kept = isAboutChange(base, targets) && isWhole(space, base, protocol) ? await loadMistakeRuns(protocol) : [];
-  const first = [...(own === undefined ? [] : [(await read(own)).base]), ...keptFor(base, kept)];
+  const kept =
+    canUseOtherScenario(base, targets) && isWhole(space, base, protocol) ? await loadMistakeRuns(protocol) : [];
+  const first = [...(own === undefined ? [] : [(await read(own)).base]), ...counterexamplesFor(base, kept)];
   return { protocol, tries: triesOf({ base, first, protocol, targets, space, shard }) };
 }
 

@@ -13,7 +13,7 @@ import { isCatchingUp } from '../../../store/session/state.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { isOverview, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { linkViewOf, timelineViewOf } from '../../../story/view/timeline-view.ts';
-import { useIsClosing } from '../../document/open/closing.ts';
+import { useShowsClosingSlide } from '../../document/open/closing.ts';
 import { session, useWithPlayhead } from '../../document/session/session.ts';
 import { currentTimelineView } from '../../document/session/timeline-view.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -34,7 +34,7 @@ export function usePicture({ figure, theme }: Style, switches: PictureSwitches):
   const soFar = useRunToPlayhead();
   const run = useWholeRun() ?? (figure === DIAGRAM_FIGURE || isOverview(figure) ? undefined : soFar);
   const hidesFuture = useHidesFuture();
-  const hasClosing = useIsClosing();
+  const hasClosing = useShowsClosingSlide();
   return useTask(run && [run, switches, figure, theme, hidesFuture, hasClosing], (shown) =>
     draw(shown, { ...switches, figure, theme, hidesFuture, hasClosing }),
   ).value;

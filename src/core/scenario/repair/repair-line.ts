@@ -85,7 +85,7 @@ export function repairHeader(line: string, protocolNamed: (id: string) => Protoc
  * Replaces the titles of flaws and options with their ids in a `break` or `set` line. It takes the raw line, because a
  * title may contain quotes, a process name or a statement keyword.
  */
-export function withoutTitle(line: string, protocol: ProtocolDefinition): string {
+export function withTitlesAsIds(line: string, protocol: ProtocolDefinition): string {
   if (/^break[^"@]*$/i.test(line)) return withIds(line, titlesOf(protocol.flaws), WORD_START, '$|[ ,;.]');
   return /^set /i.test(line) ? withKeys(line, optionFields(protocol), '^set ') : line;
 }

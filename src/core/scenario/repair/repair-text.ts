@@ -8,7 +8,7 @@ import { MAX_FAULTS, MAX_REQUESTS } from '../limits.ts';
 import { CODE_SEPARATOR, splitCode } from '../text/code.ts';
 import { type Line, type Source, significantLines } from '../text/lines.ts';
 import { STATEMENTS } from '../text/read-line.ts';
-import { firstWord, isTimed, repairHeader, repairLine, withoutTitle } from './repair-line.ts';
+import { firstWord, isTimed, repairHeader, repairLine, withTitlesAsIds } from './repair-line.ts';
 import { repairMark } from './repair-mark.ts';
 import { ORDINAL, repairCondition, type Vocabulary } from './repair-staged.ts';
 import { plain } from './repair-value.ts';
@@ -76,7 +76,7 @@ export function repairText(written: readonly string[], catalog: Catalog, parse: 
   const repaired: Line[] = [header];
   const body = [...joined.map((text) => ({ ...header, text })), ...others.filter(({ text }) => !isHeaderSetting(text))];
   for (const line of body) {
-    const statements = repairStatements(withoutTitle(line.text, protocol), vocabulary);
+    const statements = repairStatements(withTitlesAsIds(line.text, protocol), vocabulary);
     // A line that is valid keeps its meaning, whatever else is wrong with the text.
     if (statements.join('\n') === line.text || read(line).ok) repaired.push(line);
     else for (const text of statements) repaired.push({ number: line.number, text });

@@ -7,7 +7,7 @@ import { machineFor, parsePrompt, promptsOf, withUnlisted } from '../../sim/prot
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import { messagesIn, withProcesses, withTimes } from '../../sim/staging/lines.ts';
 import { readRole } from '../../sim/staging/roles.ts';
-import { staged } from '../../sim/staging/written.ts';
+import { toUnresolvedLine } from '../../sim/staging/written.ts';
 import { delaysOf } from '../../sim/statechart/chart-nodes.ts';
 import { FAULT_SYNTAX } from '../fault-syntax.ts';
 import type { CheckedJson } from '../json/json-schema.ts';
@@ -39,7 +39,7 @@ export function readFaults(entries: NonNullable<CheckedJson['faults']>, context:
       );
     checkEnd(line, path, problems);
     checkTarget(line, path, context);
-    return staged({ line, condition }, cast);
+    return toUnresolvedLine({ line, condition }, cast);
   });
 }
 

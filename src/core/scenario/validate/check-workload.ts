@@ -6,7 +6,7 @@ import { listOf } from '../../base/words.ts';
 import type { Json, OperationKind, Request } from '../../model/scenario.ts';
 import type { OwnOperation } from '../../sim/protocol/syntax.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import { staged } from '../../sim/staging/written.ts';
+import { toUnresolvedLine } from '../../sim/staging/written.ts';
 import { type CheckedJson, OPERATIONS } from '../json/json-schema.ts';
 import { countValues, withSortedKeys } from '../json/json-values.ts';
 import { MAX_ARGUMENT_DEPTH, MAX_ARGUMENTS_LENGTH, MAX_OPERATIONS, MAX_VALUE_LENGTH } from '../limits.ts';
@@ -38,7 +38,7 @@ export function readWorkload(entries: readonly Entry[], context: LineContext): r
     const via = entry.via && namedFirst(entry.via, context);
     if (via !== undefined) standsForProcess(via, `${path}.via`, context);
     const line = when && input && { client: entry.client, ...input, ...(via && { via }), when };
-    return line ? [staged<Request>({ line, condition: entry.when }, cast)] : [];
+    return line ? [toUnresolvedLine<Request>({ line, condition: entry.when }, cast)] : [];
   });
   const operations = requests.reduce((sum, request) => sum + countOperations(request), 0);
   if (operations > MAX_OPERATIONS) {

@@ -9,8 +9,10 @@ import { type FoundMessage, type FoundStep, readerOf } from './reader.ts';
 import { eventsOfKind } from './work.ts';
 
 /** The send or the arrival of a message. */
-export interface Passage<Messages extends MessageSpecs = MessageSpecs, Type extends keyof Messages = keyof Messages>
-  extends FoundMessage<PayloadOf<Messages[Type]>> {
+export interface MessageSendOrArrival<
+  Messages extends MessageSpecs = MessageSpecs,
+  Type extends keyof Messages = keyof Messages,
+> extends FoundMessage<PayloadOf<Messages[Type]>> {
   readonly id: EventId;
   readonly type: Type;
 }
@@ -23,7 +25,7 @@ type StepQuery<Steps extends StepSpecs> = <Name extends keyof Steps & string>(
 /** Finds the messages of the given types, or all messages if no type is given. */
 type MessageQuery<Messages extends MessageSpecs> = <Type extends keyof Messages & string = keyof Messages & string>(
   ...types: Type[]
-) => readonly Passage<Messages, Type>[];
+) => readonly MessageSendOrArrival<Messages, Type>[];
 
 export interface Incident<Messages extends MessageSpecs = MessageSpecs, Steps extends StepSpecs = StepSpecs>
   extends FinishedRun {
@@ -43,7 +45,7 @@ export interface Incident<Messages extends MessageSpecs = MessageSpecs, Steps ex
   payload<Type extends keyof Messages & string>(...types: Type[]): PayloadOf<Messages[Type]> | undefined;
   /** `hit` finds the messages that the fault loses, delays or duplicates. `arrivals` lists their arrivals. */
   readonly hit: MessageQuery<Messages>;
-  readonly arrivals: readonly Passage<Messages>[];
+  readonly arrivals: readonly MessageSendOrArrival<Messages>[];
   /** `sent`, `received` and `steps` search the whole run. */
   readonly sent: MessageQuery<Messages>;
   readonly received: MessageQuery<Messages>;
@@ -96,7 +98,7 @@ export const incidentOf = memoize(({ start, hit, ...run }: FaultedRun): Incident
   };
 });
 
-function passageAt<Type extends string>(trace: Trace, id: EventId): Passage<MessageSpecs, Type> {
+function passageAt<Type extends string>(trace: Trace, id: EventId): MessageSendOrArrival<MessageSpecs, Type> {
   const [from = '', to = ''] = [trace.lanes[trace.from(id)], trace.lanes[trace.to(id)]];
   const send = trace.kind(id) === 'send' ? id : trace.cause(id);
   // The caller has selected the event by its type.

@@ -26,7 +26,7 @@ export function readRuns(files: Readonly<Record<string, string>>): readonly Gall
 }
 
 /** The text with roles, conditions and kinds of message in place of the run's plain lines. */
-export function asMeant(run: Pick<GalleryRun, 'text' | 'meanings'>, text = run.text): string {
+export function textWithRolesAndConditions(run: Pick<GalleryRun, 'text' | 'meanings'>, text = run.text): string {
   return text.replace(/^@.*/gm, (line) => run.meanings?.[line] ?? line);
 }
 

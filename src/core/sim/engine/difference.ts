@@ -5,7 +5,7 @@ import type { Scenario, TrueTime } from '../../model/scenario.ts';
 import { findSend } from '../../model/trace/find-send.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type Line, messagesIn, timesOf } from '../staging/lines.ts';
-import { hitsMany, isSameLine, writtenOf } from '../staging/written.ts';
+import { hitsAllOfKind, isSameLine, writtenOf } from '../staging/written.ts';
 import { aimedAt } from './script.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -26,7 +26,7 @@ export function firstDifference(known: KnownRun, edited: Scenario): TrueTime {
   const workload = firstChange(scenario.workload, edited.workload, known);
   const duration = scenario.duration === edited.duration ? NEVER : Math.min(scenario.duration, edited.duration);
   // The further hits of a fault on a kind of message are numbered after the last fault.
-  const renumbered = scenario.faults.length === edited.faults.length ? [] : scenario.faults.filter(hitsMany);
+  const renumbered = scenario.faults.length === edited.faults.length ? [] : scenario.faults.filter(hitsAllOfKind);
   return Math.min(faults, workload, duration, ...renumbered.map(({ at }) => at));
 }
 

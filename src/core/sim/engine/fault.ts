@@ -8,7 +8,7 @@ import { linksCutBy, withCuts, withDegrades } from '../network/links.ts';
 import { loseSendsAfter, recordLoss } from '../network/network.ts';
 import { afterCrash } from '../network/transport/state.ts';
 import { promptNamed, promptsOf } from '../protocol/runtime.ts';
-import { dueOf, isUnresolved } from '../staging/written.ts';
+import { isUnresolved, plannedTimeOf } from '../staging/written.ts';
 import { canMove, carryOutMove, changeHolds, noteWaiting } from './by-hand.ts';
 import { carryOut } from './carry-out.ts';
 import { drifting, skewed } from './clock.ts';
@@ -118,7 +118,7 @@ export function endFault(state: SimulationState, index: number): void {
 export function concludeFaults(state: SimulationState): void {
   if (state.holds > 0) noteWaiting(state);
   for (const [index, fault] of state.scenario.faults.entries()) {
-    const hasWaited = aimedAt(fault) !== undefined || dueOf(fault) === undefined;
+    const hasWaited = aimedAt(fault) !== undefined || plannedTimeOf(fault) === undefined;
     if (hasWaited && !state.appliedFaults.has(index)) recordWorld(state, 'moot', -1, { subject: index, word: 'begin' });
   }
 }

@@ -2,7 +2,7 @@
 
 import type { TraceWriter } from '../../model/trace/trace.ts';
 import { linesFor } from '../changes/rule-lines.ts';
-import type { Figures } from '../network/links.ts';
+import type { LinkParameters } from '../network/links.ts';
 import { keepsMessage } from '../network/transport/sending.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import { readClock } from './process-clock.ts';
@@ -40,7 +40,7 @@ export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorl
     snapshotOf: (process) => (record(process) as ProcessRecord).snapshot,
     connected: (from, to) => state.links.open[linkOf(from, to)] ?? false,
     keeps: (message) => keepsMessage(state, message),
-    figuresOf: (from, to) => state.links.figures[linkOf(from, to)] as Figures, // lanes are in range
+    figuresOf: (from, to) => state.links.figures[linkOf(from, to)] as LinkParameters, // lanes are in range
     driftOf: (process) => record(process)?.clock.drift ?? 0,
     ...optionReaders(state.protocol, state.scenario),
     rulesOf: (process) => linesFor(state.scenario, process),

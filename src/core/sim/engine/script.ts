@@ -2,7 +2,7 @@
 
 import type { Address, Fault, Request, Scenario, TrueTime } from '../../model/scenario.ts';
 import { matchMessages, type Sent } from '../selection/match-messages.ts';
-import { dueOf, eventBefore, isImmediate } from '../staging/written.ts';
+import { eventBefore, isImmediate, plannedTimeOf } from '../staging/written.ts';
 import { NOT_AGAIN, Requests } from './requests.ts';
 
 export interface Phase {
@@ -110,7 +110,7 @@ export function endOf(fault: Fault): TrueTime | undefined {
 
 function phasesOf(faults: Lines<Fault>, workload: Lines<Request>): Phase[] {
   const phases = faults.flatMap(([index, fault]): Phase[] => {
-    const at = dueOf(fault);
+    const at = plannedTimeOf(fault);
     if (at === undefined || isImmediate(fault)) return [];
     if (aimedAt(fault) !== undefined) return fault.staged ? [{ at, fault: index, phase: 'filter' }] : [];
     const end = endOf(fault);
@@ -118,7 +118,7 @@ function phasesOf(faults: Lines<Fault>, workload: Lines<Request>): Phase[] {
     return end === undefined ? [begin] : [begin, { at: end, fault: index, phase: 'end' }];
   });
   for (const [index, request] of workload) {
-    const at = request.staged && dueOf(request);
+    const at = request.staged && plannedTimeOf(request);
     if (at !== undefined) phases.push({ at, fault: index, phase: 'request' });
   }
   return phases;
@@ -137,7 +137,7 @@ function withInterruptions(earlier: Script['interruptions'], faults: Lines<Fault
   const events = new Map(earlier);
   for (const [, fault] of faults) {
     const event = eventBefore(fault);
-    const at = dueOf(fault) ?? 0;
+    const at = plannedTimeOf(fault) ?? 0;
     if (event !== undefined) events.set(at, Math.min(event, events.get(at) ?? event));
   }
   return events;

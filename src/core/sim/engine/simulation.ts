@@ -5,7 +5,7 @@ import { protocolFor } from '../changes/changed-protocol.ts';
 import { departuresAfter } from '../changes/first-departures.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import { attachResolver } from '../staging/resolver.ts';
-import { unresolved } from '../staging/written.ts';
+import { withUnresolvedLines } from '../staging/written.ts';
 import type { World } from '../world.ts';
 import { firstDifference } from './difference.ts';
 import { concludeFaults } from './fault.ts';
@@ -54,7 +54,7 @@ export function begin(
 ): Simulation {
   const protocol = protocolFor(scenario, given);
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
-  const state = newState(unresolved(scenario), protocol, writer);
+  const state = newState(withUnresolvedLines(scenario), protocol, writer);
   attachResolver(state, protocol);
   const watch = watchOf(observers ?? protocol);
   const findings = noFindings(watch);
@@ -208,13 +208,13 @@ export function rewind(
   const difference = firstDifference(simulation, scenario);
   const same = Math.min(difference - 1, simulation.reached);
   if (difference === Number.POSITIVE_INFINITY)
-    return [withScenario(simulation, unresolved(scenario, simulation.scenario), engine), same];
+    return [withScenario(simulation, withUnresolvedLines(scenario, simulation.scenario), engine), same];
   const kept = lastCheckpoint(engine, ({ now }) => now < difference);
   if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing, undefined, engine.family), -1];
   const { keyframe, findings, memories, scenario: past } = engine.checkpoints[kept] as Checkpoint;
   const before = simulation.trace.prefix(keyframe.progress.events);
   const writer = before.extend();
-  const state = thaw(keyframe, { ...engine.live.state, scenario: unresolved(scenario, past) }, writer);
+  const state = thaw(keyframe, { ...engine.live.state, scenario: withUnresolvedLines(scenario, past) }, writer);
   attachResolver(state, engine.protocol, memories);
   restoreClocks(state, before);
   const amended = createHandle(state, writer.done(), keyframe.progress.now - 1, 'running', {

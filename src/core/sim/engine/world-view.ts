@@ -5,7 +5,7 @@ import { lazyFields } from '../../base/lazy-fields.ts';
 import type { ProcessId, TrueTime } from '../../model/scenario.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { EventId } from '../../model/trace/trace-event.ts';
-import type { Figures } from '../network/links.ts';
+import type { LinkParameters } from '../network/links.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { acknowledgementOf, carriesMessage, isSuperfluous, waitingMessages } from '../network/transport/describe.ts';
 import type { Flight, LinkState, ProcessState, TimerState, World } from '../world.ts';
@@ -105,7 +105,7 @@ function linkStates(state: PastState): LinkState[] {
     lanes.flatMap((to, b): LinkState[] => {
       if (a === b) return [];
       const link = a * lanes.length + b;
-      const { lossPpm, duplicatePpm, delay } = links.figures[link] as Figures; // one for each pair
+      const { lossPpm, duplicatePpm, delay } = links.figures[link] as LinkParameters; // one for each pair
       const loss = lossPpm / 1_000_000;
       const duplicate = duplicatePpm / 1_000_000;
       const { network } = scenario;

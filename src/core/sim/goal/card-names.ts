@@ -25,7 +25,7 @@ export function cardNames(basic: FieldNames, keys: readonly string[], protocol: 
     const { fields = [], storedValue } = protocol.cardOf?.(id) ?? {};
     // A key called `term` does not hide the term.
     const isKey = (key: string) =>
-      key !== '' && key !== 'role' && (!taken.has(key) || [...basic.keys()].some((one) => stores(one, key, protocol)));
+      key !== '' && key !== 'role' && (!taken.has(key) || basic.keys().some((one) => stores(one, key, protocol)));
     const stored = storedValue
       ? keys.filter(isKey).map((key) => [key, (snapshot: Snapshot) => storedValue(snapshot, key)] as const)
       : [];

@@ -4,7 +4,7 @@ import type { Fault, LinkEnds, Network, ProcessId, Range } from '../../model/sce
 import { applyFaultEvent, NEW_LINK } from '../engine/lifecycle.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 
-export interface Figures {
+export interface LinkParameters {
   /** Parts per million, to keep the arithmetic in integers. */
   readonly lossPpm: number;
   readonly duplicatePpm: number;
@@ -16,7 +16,7 @@ export interface Links {
   readonly names: readonly string[];
   readonly charts: readonly Snapshot[];
   readonly open: readonly boolean[];
-  readonly figures: readonly Figures[];
+  readonly figures: readonly LinkParameters[];
   /** Indices of the active `degrade` faults, oldest first. */
   readonly degrading: readonly number[];
 }
@@ -29,7 +29,7 @@ export function newLinks(lanes: readonly ProcessId[], network: Network): Links {
     names,
     charts: new Array<Snapshot>(count).fill(NEW_LINK),
     open: new Array<boolean>(count).fill(true),
-    figures: new Array<Figures>(count).fill(figuresOf(network)),
+    figures: new Array<LinkParameters>(count).fill(figuresOf(network)),
     degrading: [],
   };
 }
@@ -94,12 +94,12 @@ export function withDegrades(
   lanes: readonly ProcessId[],
 ): Links {
   const normal = figuresOf(network);
-  const figures = new Array<Figures>(lanes.length * lanes.length).fill(normal);
+  const figures = new Array<LinkParameters>(lanes.length * lanes.length).fill(normal);
   for (const index of degrading) {
     const fault = faults[index];
     if (fault?.kind !== 'degrade') continue;
     for (const link of linksDegradedBy(fault, lanes)) {
-      const before = figures[link] as Figures;
+      const before = figures[link] as LinkParameters;
       figures[link] = {
         lossPpm: fault.loss === undefined ? before.lossPpm : toPpm(fault.loss),
         duplicatePpm: fault.duplicate === undefined ? before.duplicatePpm : toPpm(fault.duplicate),
@@ -110,7 +110,7 @@ export function withDegrades(
   return { ...links, figures, degrading };
 }
 
-function figuresOf({ loss, duplicate, delay }: Network): Figures {
+function figuresOf({ loss, duplicate, delay }: Network): LinkParameters {
   return { lossPpm: toPpm(loss), duplicatePpm: toPpm(duplicate), delay };
 }
 

@@ -6,7 +6,7 @@ import { type Author, mergeFrom, recordOn, recordWorld, tickOn } from '../engine
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
 import { draw, drawHeavy, drawTail, drawWithin } from '../randomness.ts';
 import type { EventQueue } from './event-queue.ts';
-import type { Figures, Links } from './links.ts';
+import type { LinkParameters, Links } from './links.ts';
 import type { MessageFaults, MessageInFlight, OutgoingMessage } from './message.ts';
 import { type FaultedState, faultsOn, NO_FAULTS } from './message-faults.ts';
 
@@ -108,7 +108,7 @@ export function transmit(
   const link = from * state.lanes.length + to;
   const { fixedDelay, fixedBefore = 0 } = faults;
   const address = addressOf(state, link, message.number - fixedBefore, segment);
-  const { duplicatePpm, lossPpm, delay } = state.links.figures[link] as Figures;
+  const { duplicatePpm, lossPpm, delay } = state.links.figures[link] as LinkParameters;
   if (segment !== undefined) state.writer?.noteStreams();
   const unboundedFor = unboundedUntil(model);
   const hasChance = state.holds === 0 && fixedDelay === undefined;

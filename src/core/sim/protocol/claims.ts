@@ -14,7 +14,7 @@ import type {
 import type { EventId, Operation, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { RuleChanges } from '../../rules/rule.ts';
 import type { Goal } from '../goal/goal.ts';
-import type { Figures } from '../network/links.ts';
+import type { LinkParameters } from '../network/links.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { InFlightMessage, Judgement, ProcessView, ReadSet } from './any-order.ts';
 
@@ -158,7 +158,7 @@ export interface LiveWorld {
   /** Reliable links only: whether the sender still holds this message and will retransmit it. */
   keeps(message: Address): boolean;
   /** The link's current loss rate in ppm and delay range in µs. */
-  figuresOf(from: ProcessId, to: ProcessId): Pick<Figures, 'lossPpm' | 'delay'>;
+  figuresOf(from: ProcessId, to: ProcessId): Pick<LinkParameters, 'lossPpm' | 'delay'>;
   /** The current drift of the process's clock, ppm. */
   driftOf(process: ProcessId): number;
   /** The value that a process has, or else the value of the whole run. */

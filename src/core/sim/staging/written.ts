@@ -35,7 +35,10 @@ type Cast = Pick<Scenario, 'processes' | 'clients'>;
  * The unresolved form of a written line, with placeholder processes and times. A line that has nothing to resolve is
  * returned as it is.
  */
-export function staged<One extends Line>({ line, condition }: Written<One>, { processes, clients }: Cast): One {
+export function toUnresolvedLine<One extends Line>(
+  { line, condition }: Written<One>,
+  { processes, clients }: Cast,
+): One {
   const lanes = [...processes, ...clients];
   const words = processesIn(line);
   const hasMessages = messagesIn(line) !== undefined;
@@ -109,7 +112,7 @@ export function isSameLine(one: Line | undefined, other: Line | undefined): bool
 }
 
 /** The time at which a line should begin, or undefined while it waits for its condition. */
-export function dueOf(line: Line): TrueTime | undefined {
+export function plannedTimeOf(line: Line): TrueTime | undefined {
   const { line: written = line, condition, met } = line.staged ?? {};
   const [at] = timesOf(written);
   if (condition === undefined) return at;
@@ -133,7 +136,7 @@ export function eventBefore(line: Line): number | undefined {
 }
 
 /** Whether the fault hits every message of a kind, and therefore has a duration. */
-export function hitsMany({ staged }: Line): boolean {
+export function hitsAllOfKind({ staged }: Line): boolean {
   const [first] = (staged && messagesIn(staged.line)?.split(' ')) ?? [];
   return first !== undefined && ordinalIn(first) === undefined;
 }
@@ -158,7 +161,7 @@ export function isSameScenario(one: Scenario | undefined, other: Scenario | unde
 }
 
 /** The scenario with a longer duration, for watching a run past its end. `isSameScenario` treats both as the same. */
-export function watchedUntil(scenario: Scenario, duration: TrueTime): Scenario {
+export function withLongerDuration(scenario: Scenario, duration: TrueTime): Scenario {
   const next = { ...scenario, duration };
   sources.set(next, sourceOf(scenario));
   return next;
@@ -181,11 +184,11 @@ export function withStaged(scenario: Scenario, change: Change): Scenario {
 }
 
 /** Resets staged lines to unresolved. If `past` has the same written line at the same index, that line is reused. */
-export function unresolved(scenario: Scenario, past?: Scenario): Scenario {
+export function withUnresolvedLines(scenario: Scenario, past?: Scenario): Scenario {
   if (!hasStaged(scenario)) return scenario;
   return withStaged(scenario, (line, index, list) => {
     const known = past?.[list][index];
     // Two lines with the same written form have the same type.
-    return isSameLine(known, line) ? (known as typeof line) : staged(writtenOf(line), scenario);
+    return isSameLine(known, line) ? (known as typeof line) : toUnresolvedLine(writtenOf(line), scenario);
   });
 }

@@ -247,7 +247,7 @@ function isSupported(node: AnyStateNode): boolean {
     (node.type === 'atomic' || node.type === 'compound') &&
     node.invoke.length === 0 &&
     (node.type === 'atomic' || node.initial.actions.length === 0) &&
-    [...node.transitions.keys()].every((type) => !type.includes('*')) &&
+    node.transitions.keys().every((type) => !type.includes('*')) &&
     [...node.entry, ...node.exit, ...transitions.flatMap(({ actions }) => actions)].every(
       (one) => actionOf(node.machine, one) !== undefined,
     ) &&

@@ -43,7 +43,7 @@ export function refitCrowd(base: CrowdLayout, needs: SpaceNeeds, places: Places,
     avoided: [boxAt(centreOf(outline), { width: INNER_SHARE * outline.width, height: INNER_SHARE * outline.height })],
     sizesOf: () => [{ width: 2 * NEW_CLIENT_RADIUS, height: 2 * NEW_CLIENT_RADIUS }],
   });
-  const isCovered = (box: Box) => [...clientDiscs.values()].some((disc) => overlaps(disc, box));
+  const isCovered = (box: Box) => clientDiscs.values().some((disc) => overlaps(disc, box));
   const textBlocks = new Map(
     base.seats.flatMap(({ id, isClient, textBlock }) =>
       discs.get(id) === laidOut.get(id) && !(isShared && isClient) && !isCovered(textBlock) ? [[id, textBlock]] : [],

@@ -77,7 +77,7 @@ export function fromCardToCard({ points }: Track, from: ProcessId, to: ProcessId
   ];
   const straight = [...way.slice(0, 1), ...way.slice(-1)];
   if (points.length > 2 || way.length === 2) return way;
-  return [...board.boxes.values()].some((box) => passesThrough(straight, padded(box, -2))) ? way : straight;
+  return board.boxes.values().some((box) => passesThrough(straight, padded(box, -2))) ? way : straight;
 }
 
 function extensionToCard(

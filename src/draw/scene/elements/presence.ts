@@ -6,7 +6,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { processesIn } from '../../../story/moments/labels.ts';
 import type { CardContent } from '../input/content.ts';
-import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import { isPausedOnMoment, type SceneInput } from '../input/scene-input.ts';
 import type { SpaceNeeds } from '../needs/space-needs.ts';
 
 /** `faint`: it plays no part in this moment. `unused`: nor in the run, so a file leaves it out. */
@@ -29,7 +29,7 @@ export function showsTimer(id: ProcessId, input: SceneInput): boolean {
 
 /** The run rests on a moment, and nobody is choosing its next move. */
 export function isSlide(input: SceneInput): boolean {
-  return isAtRest(input) && !input.world.isHeld;
+  return isPausedOnMoment(input) && !input.world.isHeld;
 }
 
 /** The processes of the sentence, and of the scene's own caption. */

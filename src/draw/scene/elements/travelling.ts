@@ -7,7 +7,7 @@ import { circle, line, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import { foldedFlights, inSteps, progressAt } from '../input/flights.ts';
 import { type Message, messageUnderWay } from '../input/messages.ts';
-import { isAtRest, isPreparedSlide, type SceneInput } from '../input/scene-input.ts';
+import { isPausedOnMoment, isPreparedSlide, type SceneInput } from '../input/scene-input.ts';
 import { isUntold } from '../input/travelling-arrows.ts';
 import { drawArrow, drawPill, headRoom, pillSize } from './arrow.ts';
 import { reachedShare } from './arrow-line.ts';
@@ -110,7 +110,7 @@ function carrierOf({ from, to }: Message, focus: readonly DrawnFocus[]): DrawnFo
 function messagesOf(input: SceneInput): readonly Message[] {
   const { run, world, content, upcoming = [], isInteractive, hidesNotes } = input;
   const isLeftOut = ({ isRoutine, waitsAt }: Message) => {
-    if (!isAtRest(input) || waitsAt === 'link') return false;
+    if (!isPausedOnMoment(input) || waitsAt === 'link') return false;
     return hidesNotes || (isPreparedSlide(input) ? isRoutine || !isInteractive : isRoutine && !isInteractive);
   };
   return [...foldedFlights(world.drawnFlights, world.undelivered).map(({ flight }) => flight), ...upcoming]

@@ -95,7 +95,11 @@ export function isPartitionTold({ about }: SceneInput): boolean {
 }
 
 /** The run is paused exactly on a moment. */
-export function isAtRest({ upcoming, moment, world }: Pick<SceneInput, 'upcoming' | 'moment' | 'world'>): boolean {
+export function isPausedOnMoment({
+  upcoming,
+  moment,
+  world,
+}: Pick<SceneInput, 'upcoming' | 'moment' | 'world'>): boolean {
   return upcoming === undefined && moment?.at === world.at;
 }
 
@@ -103,5 +107,5 @@ export function isAtRest({ upcoming, moment, world }: Pick<SceneInput, 'upcoming
  * Whether the view is paused on a moment of a gallery run, before any edit. The run's author chose the arrows there.
  */
 export function isPreparedSlide(input: Pick<SceneInput, 'run' | 'upcoming' | 'moment' | 'world'>): boolean {
-  return isAtRest(input) && !input.world.isHeld && input.world.at < originOf(input.run).firstEditAt;
+  return isPausedOnMoment(input) && !input.world.isHeld && input.world.at < originOf(input.run).firstEditAt;
 }

@@ -8,7 +8,7 @@ import { marksOfHits } from '../../../story/moments/fault-messages.ts';
 import { foldedFlights, progressAt, type Shown, unreadIn } from './flights.ts';
 import { type FocusArrow, wordsOfArrow } from './focus-arrows.ts';
 import { messageUnderWay } from './messages.ts';
-import { areEndsShown, isAtRest, isPreparedSlide, type SceneInput } from './scene-input.ts';
+import { areEndsShown, isPausedOnMoment, isPreparedSlide, type SceneInput } from './scene-input.ts';
 
 /** If more directed links than this carry messages, dots replace the arrows, because the labels would be unreadable. */
 const MAX_ARROWS = 20;
@@ -21,7 +21,7 @@ export function withTravelling(input: SceneInput): SceneInput {
   const { world, content, hidesNotes } = input;
   const hasOwnArrows = !world.isHeld && (content.scene.phases ?? content.scene.plots) !== undefined;
   // A lesson's question may ask which message has just been sent, so do not reveal it.
-  const added = hasOwnArrows || (hidesNotes && isAtRest(input)) ? [] : untoldArrows(input);
+  const added = hasOwnArrows || (hidesNotes && isPausedOnMoment(input)) ? [] : untoldArrows(input);
   const focus = [...input.focus, ...added].map((arrow) =>
     arrow.fate === 'under way' && arrow.message ? { ...arrow, progress: progressAt(arrow.message, world.at) } : arrow,
   );

@@ -19,7 +19,7 @@ export function detailLevelsOf(needs: SpaceNeeds): readonly DetailLevel[] {
   const usual = shrunk(needs, ({ isRelevant }) => !isRelevant);
   // On a ring that states a rule, the cards that stay large would give away where the keys will move.
   const hasRule = typeof needs.layout !== 'string' && 'circle' in needs.layout && needs.layout.rule !== undefined;
-  const small = hasRule || [...needs.cards.values()].every(isIdle) ? usual : shrunk(usual, isIdle);
+  const small = hasRule || needs.cards.values().every(isIdle) ? usual : shrunk(usual, isIdle);
   const fewer = withoutSmall(small);
   const all: readonly DetailLevel[] = [
     { needs: usual, detail: 'full', preference: 1 },

@@ -41,8 +41,8 @@ export function refit(base: CardArrangement, needs: SpaceNeeds, places: Places):
   const pairs = new Map([...needs.pairs].filter(([, { a, b }]) => cards.has(a) && cards.has(b)));
   const fitted = { ...base, cards, needs: { ...needs, pairs } };
   if (circle) return { ...fitted, ...aroundCircle(circle, fitted.needs, boxes, isChanged) };
-  const hasSameCards = cards.size === base.cards.size && ![...boxes.keys()].some(isChanged);
-  if (hasSameCards && [...pairs.keys()].every((key) => base.routes.has(key)))
+  const hasSameCards = cards.size === base.cards.size && !boxes.keys().some(isChanged);
+  if (hasSameCards && pairs.keys().every((key) => base.routes.has(key)))
     return { ...fitted, routes: new Map([...base.routes].filter(([key]) => pairs.has(key))) };
   const reroute = (some: readonly PairNeeds[]) => refitRoutes(some, { base, boxes, places });
   return { ...fitted, reroute, routes: reroute([...pairs.values()]) };

@@ -117,7 +117,7 @@ function sideOf(box: Box, block: Box): number {
 
 /** Whether one card stands right above the other, with room for an arrow and its label between them. */
 function hasFreeGap({ boxes, isPortrait }: LogsLayout, upper: Box, lower: Box): boolean {
-  const isBlocked = [...boxes.values()].some(({ x, y }) => x === upper.x && y > upper.y && y < lower.y);
+  const isBlocked = boxes.values().some(({ x, y }) => x === upper.x && y > upper.y && y < lower.y);
   return !isPortrait && !isBlocked && upper.x === lower.x && lower.y - upper.y - upper.height >= SHORTEST_ARROW;
 }
 

@@ -29,7 +29,7 @@ export function inRoom(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeed
  * The requirements while the run is stepped by hand. Cards and discs have space for the buttons, so they keep the
  * room's positions. Other forms get a new layout.
  */
-export function byHand(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeeds {
+export function needsForManualPlay(own: SpaceNeeds, room: SpaceNeeds | undefined): SpaceNeeds {
   const keepsPlaces = ['cards', 'crowd'].includes(formNameOf(own.scene));
   return { ...inRoom(own, keepsPlaces ? room : undefined), focuses: [], isByHand: true };
 }

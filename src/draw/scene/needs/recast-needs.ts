@@ -11,7 +11,7 @@ import { addPair, mergeNeeds, type PairNeeds, pairKey, type SpaceNeeds } from '.
  * A process that is not in `measured` copies the needs and links of its "twin": the last measured process whose id has
  * the same letters.
  */
-export function recastNeeds(formOf: FormOf, measured: SpaceNeeds, start: Content): SpaceNeeds {
+export function adaptNeeds(formOf: FormOf, measured: SpaceNeeds, start: Content): SpaceNeeds {
   const ids = start.cards.map(({ id }) => id);
   const known = [...measured.cards.keys()].sort();
   const twinOf = (id: ProcessId) =>
@@ -45,5 +45,5 @@ export function recastNeeds(formOf: FormOf, measured: SpaceNeeds, start: Content
 /** Two processes with the same twin get a link if that twin has a link to another process of its kind. */
 function pairOfTwins({ pairs }: SpaceNeeds, twin: ProcessId, other: ProcessId): PairNeeds | undefined {
   if (twin !== other) return undefined;
-  return [...pairs.values()].find(({ a, b }) => (a === twin || b === twin) && lettersOf(a) === lettersOf(b));
+  return pairs.values().find(({ a, b }) => (a === twin || b === twin) && lettersOf(a) === lettersOf(b));
 }

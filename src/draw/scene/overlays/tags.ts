@@ -16,7 +16,7 @@ import type { Content } from '../input/content.ts';
 import { type CardContent, FAULT_WORDS, hasChanged, NOTHING, type RowContent } from '../input/content.ts';
 import { sideLetter } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
-import { isAtRest, isPartitionTold } from '../input/scene-input.ts';
+import { isPartitionTold, isPausedOnMoment } from '../input/scene-input.ts';
 import { singleText } from '../layout/row-size.ts';
 import type { Picture } from '../picture.ts';
 import { faultTags, labelOf } from './fault-tags.ts';
@@ -113,7 +113,8 @@ function clockTag(card: DrawnCard, picture: Picture, input: SceneInput): Tag | u
     (fault.kind === 'skew' || fault.kind === 'drift') && fault.process === of.id;
   if (input.run.scenario.faults.some((one) => isClock(one) && hasWords(picture.labels, labelOf(one, input))))
     return undefined;
-  const isTold = isAtRest(input) && input.about.faults.some(({ fault, phase }) => phase === 'begins' && isClock(fault));
+  const isTold =
+    isPausedOnMoment(input) && input.about.faults.some(({ fault, phase }) => phase === 'begins' && isClock(fault));
   const emphasis = isTold && input.world.at > 0 ? 'strong' : emphasisOf(of, input) === 'quiet' ? 'quiet' : 'plain';
   return { of, hue: 'fault', wordings: isTold ? [{ words }] : [{ words }, { words: of.clock }], emphasis };
 }

@@ -5,7 +5,7 @@ import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { PhaseReader } from '../../../core/scene/phases.ts';
 import { triggeringMessage } from '../../../story/find-messages.ts';
-import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import { isPausedOnMoment, type SceneInput } from '../input/scene-input.ts';
 import { type Band, readBands } from './bands.ts';
 
 /** So many bands are easy to take in. */
@@ -14,7 +14,9 @@ export const BRIEF_BANDS = 5;
 /** A sentence without a focus, such as that of a crash, may speak of any message. */
 export function showsEssentials(input: SceneInput): boolean {
   return (
-    input.standsAlone === true && isAtRest(input) && input.focus.length + (input.moment?.focus?.notes?.length ?? 0) > 0
+    input.standsAlone === true &&
+    isPausedOnMoment(input) &&
+    input.focus.length + (input.moment?.focus?.notes?.length ?? 0) > 0
   );
 }
 

@@ -44,7 +44,7 @@ export function layOutRouting(needs: SpaceNeeds, layout: Circle, size: Size): Ro
   const isCrowded = [...dots].some(
     ([id, dot]) =>
       (layoutNeeds(needs).cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
-      [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
+      dots.values().some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
   );
   const isOverfull = outside.filter(([id]) => layoutNeeds(needs).cards.has(id)).length > MAX_OUTSIDE;
   if (isCrowded || radius < RADIUS.least || isOverfull || 2 * (table.width + EDGE) > width) return undefined;

@@ -45,7 +45,7 @@ export function drawTree(
       .filter(({ id }) => own(tree.tips ?? {}, id) === block.id && only?.includes(id) !== false)
       .map(({ name }) => name);
     const note = hidesNotes || parents.has(block.id) ? [] : drawNote(block, say(block.note), box, content.hues);
-    const isCovered = note.some((one) => [...boxes.values()].some((other) => overlaps(one.box, other)));
+    const isCovered = note.some((one) => boxes.values().some((other) => overlaps(one.box, other)));
     return [
       ...drawBlock(block, say(block.text || block.detail), box, content.hues),
       ...drawTag(names, box, row === rows[0] ? -1 : 1),

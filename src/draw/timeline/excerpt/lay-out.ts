@@ -23,7 +23,6 @@ export interface Layout {
   readonly clock: ShownClock | undefined;
   readonly at: TrueTime;
   readonly spotlight?: Spotlight | undefined;
-  readonly isFile?: boolean | undefined;
   /** Extra width reserved at single instants, where only values are drawn. */
   readonly instants: readonly Need[];
   /** Nothing is drawn that begins after this time. */

@@ -3,7 +3,7 @@ import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { findSend } from '../../../core/model/trace/find-send.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import { type Line, startingAt } from '../../../core/sim/staging/lines.ts';
-import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
+import { hasBegun, plannedTimeOf } from '../../../core/sim/staging/written.ts';
 import { isLasting } from '../../../story/faults/fault-kinds.ts';
 import { type TimeScale, xOf } from '../axes/scale.ts';
 import { stacker } from '../lanes/stacker.ts';
@@ -71,7 +71,7 @@ export function isPinned(fault: Line): boolean {
 /** The track also has the faults that have not begun, so that they can be changed: when they are due, or at the start. */
 export function trackClips(faults: readonly Fault[], duration: Micros, fixedRows?: readonly number[]): readonly Clip[] {
   return clipsOf(
-    faults.map((fault) => (hasBegun(fault) ? fault : startingAt(fault, dueOf(fault) ?? 0))),
+    faults.map((fault) => (hasBegun(fault) ? fault : startingAt(fault, plannedTimeOf(fault) ?? 0))),
     duration,
     fixedRows,
   );

@@ -1,7 +1,7 @@
 /** A fault of the whole network, or of a kind of message, is a thin bar above the lanes. */
 
 import type { Fault } from '../../../core/model/scenario.ts';
-import { hasBegun, hitsMany } from '../../../core/sim/staging/written.ts';
+import { hasBegun, hitsAllOfKind } from '../../../core/sim/staging/written.ts';
 import { clipsOf } from './fault-clips.ts';
 
 /** More bars at one time share these rows. */
@@ -9,7 +9,7 @@ const MAX_ROWS = 4;
 
 export function isNetworkWide(fault: Fault): boolean {
   if (fault.kind === 'cut' || fault.kind === 'degrade') return fault.from === '*' && fault.to === '*';
-  return fault.kind === 'hold' || hitsMany(fault);
+  return fault.kind === 'hold' || hitsAllOfKind(fault);
 }
 
 /** The row of each bar, from 0. Bars that overlap in time have different rows. */

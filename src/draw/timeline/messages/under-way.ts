@@ -13,7 +13,7 @@ import { isInForce } from '../../scene/input/partitions.ts';
 import { line, type Shape } from '../../shapes.ts';
 import type { Plane } from '../axes/plane.ts';
 import { xOf } from '../axes/scale.ts';
-import { stops } from '../faults/barriers.ts';
+import { blocksLink } from '../faults/barriers.ts';
 import type { AnnotationInput } from '../labels/annotation-input.ts';
 import { spanAt } from '../lanes/lane-spans.ts';
 import { arrowEnds, type Ends } from './arrow-ends.ts';
@@ -50,7 +50,7 @@ function isLossForeseeable(input: Input, send: EventId, cause: string, now: True
   const [from, to] = [trace.from(send), trace.to(send)];
   if (cause === 'crashed') return spanAt(spans.lanes[to]?.outages ?? [], now)?.kind === 'down';
   return cause === 'cut'
-    ? faults.some((one) => isLasting(one) && isInForce(one, now) && stops(one, trace.lanes[from], trace.lanes[to]))
+    ? faults.some((one) => isLasting(one) && isInForce(one, now) && blocksLink(one, trace.lanes[from], trace.lanes[to]))
     : faultsOnSend(trace, input, send).some(({ kind }) => kind === 'drop' || kind === 'lose');
 }
 

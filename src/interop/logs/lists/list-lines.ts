@@ -1,12 +1,12 @@
 /** Finds the log lines or JSON records that contain lists of numbers, with each one's process and kind of event. */
 
-export type Deed = 'send' | 'receive' | 'local';
+export type LogEventKind = 'send' | 'receive' | 'local';
 
 export interface ListLine {
   readonly host: string;
   readonly lists: readonly (readonly number[])[];
   readonly words: string;
-  readonly deed: Deed | undefined;
+  readonly deed: LogEventKind | undefined;
   /** The process that the words name after "from". */
   readonly sender: string | undefined;
   /** The line contains a word such as "clock" or "vector". */
@@ -161,7 +161,7 @@ function listsIn(words: string): ListLine['lists'] {
 }
 
 /** The first send or receive verb decides, so "receives what was sent" is a receive. */
-function deedOf(words: string): Deed | undefined {
+function deedOf(words: string): LogEventKind | undefined {
   const verbs = [...words.matchAll(EVENT_VERBS)].map(({ groups = {} }) => groups);
   const verb = verbs.find(({ local }) => local === undefined);
   if (verb === undefined) return verbs.length > 0 ? 'local' : undefined;

@@ -198,7 +198,7 @@ function guessPlaces(lines: readonly Line[]): Rule[] {
     form.values.push(token.text);
   }
   // If a known library names the writer, then "peer 2" refers to another process.
-  const hasLibrary = [...forms.values()].some(({ isLibrary }) => isLibrary);
+  const hasLibrary = forms.values().some(({ isLibrary }) => isLibrary);
   const [first, ...others] = [...forms.values()]
     .filter(({ rule, isLibrary }) => !hasLibrary || isLibrary || rule.by !== 'place' || rule.label !== 'peer')
     .filter(({ isNamed, values }) => isNamed || (values.length >= MANY * lines.length && takeTurns(values)))

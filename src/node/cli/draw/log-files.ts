@@ -21,7 +21,7 @@ export async function logFiles({ positionals, values }: Arguments): Promise<read
   let size = 0;
   const kinds = new Map<string, Awaited<ReturnType<typeof kindAt>>>();
   for (const path of new Set(positionals.flatMap(pathsIn))) kinds.set(path, await kindAt(path));
-  const hasLog = [...kinds.values()].some((kind) => kind === 'log' || kind === 'plain-log');
+  const hasLog = kinds.values().some((kind) => kind === 'log' || kind === 'plain-log');
   for (const [path, kind] of kinds) {
     const mayBeLog = positionals.includes(path)
       ? kind === 'unknown' || (isMeant && (kind === 'document' || kind === 'missing'))

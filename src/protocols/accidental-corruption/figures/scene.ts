@@ -32,7 +32,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   // The checksum and the range need no other server.
   const idle =
     round.accepted === undefined &&
-    [...round.answers.values()].some(({ verdict }) => verdict === 'checksum' || verdict === 'range');
+    round.answers.values().some(({ verdict }) => verdict === 'checksum' || verdict === 'range');
   const isSkewed = (id: ProcessId) => Number(scenario.faults.some((one) => one.kind === 'skew' && one.process === id));
   // Wrong clocks come first, so that one frame holds the servers that agree.
   const others = servers.filter((id) => id !== watched).sort((a, b) => isSkewed(b) - isSkewed(a));

@@ -59,7 +59,7 @@ function notePremises(before: Premises, world: LiveWorld, event: TraceEvent): Pr
   if (base.length <= length)
     return { crashed: [], failed: `fewer than r + 1 = ${length + 1} nodes have been in the ring from the start` };
   // Fewer than r crashes cannot use up a list of r nodes, so they excuse nothing.
-  const stranded = [...members.keys()].find((id) => liveSuccessor(members, id) === undefined);
+  const stranded = members.keys().find((id) => liveSuccessor(members, id) === undefined);
   if (stranded !== undefined && crashed.length >= length)
     return { crashed: [], failed: `all successors of ${stranded} failed before it could replace them` };
   return { crashed, failed: null };

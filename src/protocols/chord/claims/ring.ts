@@ -37,7 +37,7 @@ export function ringsOf(members: Members): readonly (readonly ProcessId[])[] {
 
 /** Why the best successors do not form one ordered ring that every member reaches; undefined if they do. */
 export function ringDefect(members: Members): string | undefined {
-  const stranded = [...members.keys()].find((id) => liveSuccessor(members, id) === undefined);
+  const stranded = members.keys().find((id) => liveSuccessor(members, id) === undefined);
   if (stranded !== undefined) return `${stranded} knows no live successor`;
   const [ring = [], other] = ringsOf(members);
   if (other !== undefined) return `${ring[0]} and ${other[0]} are on two separate rings`;
@@ -50,7 +50,5 @@ export function ringDefect(members: Members): string | undefined {
 /** A member whose successor is not the next member clockwise. */
 export function withWrongSuccessor(members: Members): ChordNode | undefined {
   const order = clockwiseFrom(0, [...members.keys()]);
-  return [...members.values()].find(
-    ({ id, successors }) => successors[0] !== order[(order.indexOf(id) + 1) % order.length],
-  );
+  return members.values().find(({ id, successors }) => successors[0] !== order[(order.indexOf(id) + 1) % order.length]);
 }

@@ -82,7 +82,7 @@ function droppedWrite(world: World, { trace }: RunSoFar): Entry | undefined {
   const writes = stepsIn('write', trace);
   const begins = stepsIn('begin', trace);
   const lastWrites = new Map(writes.map((write) => [write.detail.entry.key, write]));
-  return [...lastWrites.values()].find(({ id, process, detail: { entry, quorum } }) => {
+  return lastWrites.values().find(({ id, process, detail: { entry, quorum } }) => {
     const began = begins.findLast((one) => one.id < id && one.process === process)?.id ?? 0;
     const isEarlier = (held: Entry | undefined) =>
       held === undefined ||

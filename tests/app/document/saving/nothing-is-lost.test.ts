@@ -178,7 +178,7 @@ const ACTIONS = {
   'save 100 more': async (world, page) => {
     for (let count = 0; count < 100 && world.full.length === 0 && world.others < 100; count += 1) {
       const id = `other${++world.others}`;
-      await page.keepRun({ id, title: '', text: 'lamport', version: 1, at: 0, edited: Date.now() }, 0);
+      await page.saveRunRecord({ id, title: '', text: 'lamport', version: 1, at: 0, edited: Date.now() }, 0);
     }
   },
   reload,

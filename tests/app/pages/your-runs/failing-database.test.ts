@@ -13,8 +13,8 @@ afterEach(() => {
 });
 
 it.each([
-  ['keepRun', 'put', IDBObjectStore, [RUN, 0]],
-  ['keepRun', 'count', IDBObjectStore, [RUN, 0]],
+  ['saveRunRecord', 'put', IDBObjectStore, [RUN, 0]],
+  ['saveRunRecord', 'count', IDBObjectStore, [RUN, 0]],
   ['addRuns', 'put', IDBObjectStore, [[RUN]]],
   ['deleteRun', 'delete', IDBObjectStore, ['a']],
   ['findRun', 'get', IDBObjectStore, ['a']],

@@ -11,7 +11,7 @@ afterEach(() => {
 it.each(['open', 'get'])('a database that never answers %s gives a message, and is asked again', async (call) => {
   const page = await openPage();
   const { currentPage } = await import('../../../../src/app/document/open/open.ts');
-  const { keepRun } = await import('../../../../src/app/document/saving/runs-database.ts');
+  const { saveRunRecord } = await import('../../../../src/app/document/saving/runs-database.ts');
   const spy = call === 'open' ? vi.spyOn(indexedDB, 'open') : vi.spyOn(IDBObjectStore.prototype, 'get');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   for (const link of ['#/lesson/yours/a', '#/write/yours/a', '#/yours/a']) {
@@ -29,7 +29,7 @@ it.each(['open', 'get'])('a database that never answers %s gives a message, and 
   }
   vi.useRealTimers();
   spy.mockRestore();
-  await keepRun(
+  await saveRunRecord(
     { id: 'a', title: 'A', text: 'lesson: A\n---\nrun: raft/start-up\nB', version: 1, at: 0, edited: 0 },
     0,
   );

@@ -307,9 +307,9 @@ describe('the address of two runs', () => {
 describe('the runs that are kept', () => {
   it('are all of them', async () => {
     const page = await load(newTab());
-    const { keepRun } = await import('../../../../src/app/document/saving/runs-database.ts');
+    const { saveRunRecord } = await import('../../../../src/app/document/saving/runs-database.ts');
     for (let edited = 1; edited <= 102; edited += 1)
-      await keepRun({ id: `run${edited}`, title: `${edited}`, text: 'raft', version: 1, at: 0, edited }, 0);
+      await saveRunRecord({ id: `run${edited}`, title: `${edited}`, text: 'raft', version: 1, at: 0, edited }, 0);
     const titles = await page.kept();
     expect([titles.length, titles[0], titles.at(-1)]).toEqual([102, '102', '1']);
   });

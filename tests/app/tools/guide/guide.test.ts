@@ -15,7 +15,7 @@ import {
 import { atOnce } from '../../../../src/core/base/at-once.ts';
 import { normalEdit } from '../../../../src/core/scenario/normal.ts';
 import { begin } from '../../../../src/core/sim/engine/simulation.ts';
-import { unresolved } from '../../../../src/core/sim/staging/written.ts';
+import { withUnresolvedLines } from '../../../../src/core/sim/staging/written.ts';
 import { catalog } from '../../../../src/protocols/catalog.ts';
 import { shownClaims } from '../../../../src/story/standing.ts';
 import { scenarioOf } from '../../../laws/run.ts';
@@ -72,7 +72,7 @@ it.each(protocols.map(({ id }) => id))('the tries for any run can be done and ta
     const done = normalEdit(scenario, scenarioAfter(scenario, one, tries), protocol);
     expect(done, one.action).toMatchObject({ ok: true });
     expect([isApplied(scenario, one), isApplied(done.value, one)], one.action).toEqual([false, true]);
-    expect(applyChange(done.value, reversed(one))).toEqual(unresolved(scenario));
+    expect(applyChange(done.value, reversed(one))).toEqual(withUnresolvedLines(scenario));
   }
 });
 
