@@ -389,6 +389,20 @@ describe('the docs', () => {
     expect(missing(pages, /\]\(([\w./-]+\.\w+)(?:#[^)]*)?\)/g, dirname)).toEqual([]);
   });
 
+  it('for contributors name only functions, types and constants that exist, or that their own example adds', () => {
+    const wordsOf = (text: string) => text.match(/\w+/g) ?? [];
+    const known = new Set(files.flatMap(({ file, text }) => (file.endsWith('.md') ? [] : wordsOf(text))));
+    const named = pages
+      .filter(({ file }) => file.startsWith(join('docs', 'dev')))
+      .flatMap(({ file, text }) => {
+        const inExamples = new Set(wordsOf(text.match(/```[\s\S]*?```/g)?.join(' ') ?? ''));
+        const names = text.match(/(?<=`)(?:[A-Z]?[a-z]+[A-Z]\w*|[A-Z][A-Z_]{2,})(?=`)/g) ?? [];
+        return names.map((name) => ({ file, name, exists: known.has(name) || inExamples.has(name) }));
+      });
+    expect(named.length).toBeGreaterThan(300);
+    expect(named.filter(({ exists }) => !exists)).toEqual([]);
+  });
+
   it('name only source files that exist', () => {
     expect(missing(pages, /`((?:src|scripts|tests)\/[\w./-]+)`/g)).toEqual([]);
   });
