@@ -6,7 +6,6 @@ import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { counter } from '../support/counter.ts';
 import { galleryRun } from '../support/gallery-run.ts';
-import { IS_SAMPLE } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 const checked = counter();
@@ -26,9 +25,7 @@ it.each(protocols)('$id runs on after a wipe', (protocol) => {
       wiped: [base.scenario.processes[index % base.scenario.processes.length]],
     })),
   ];
-  // Of each pair of cases, the second has a crash too.
-  const sample = [...cases.entries()].filter(([index]) => !IS_SAMPLE || index % 4 < 2);
-  for (const [index, { base, wiped }] of sample) {
+  for (const [index, { base, wiped }] of cases.entries()) {
     const { scenario, trace } = base;
     if (scenario.model.process === 'crash-stop') continue;
     const at = trace.at(trace.length >> 1) + 1;
