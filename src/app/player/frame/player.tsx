@@ -136,14 +136,8 @@ function Parts(props: PartsProps) {
   const hasSwitch = props.view === undefined && !isSlide;
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
-  const shownSentence = useSentence(sentence, view);
-  const heading = picture ? (
-    shownSentence
-  ) : view.hasDiagram && hasSwitch ? (
-    <DiagramBar />
-  ) : (
-    headingOf(view, shownSentence)
-  );
+  const told = useSentence(sentence, view);
+  const heading = picture ? told : view.hasDiagram && hasSwitch ? <DiagramBar /> : headingOf(view, told);
   const showsManyRuns = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || (width > 0 && <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />);
