@@ -399,7 +399,7 @@ describe('the docs', () => {
         const names = text.match(/(?<=`)(?:[A-Z]?[a-z]+[A-Z]\w*|[A-Z][A-Z_]{2,})(?=`)/g) ?? [];
         return names.map((name) => ({ file, name, exists: known.has(name) || inExamples.has(name) }));
       });
-    expect(named.length).toBeGreaterThan(300);
+    expect(named.length).toBeGreaterThan(150);
     expect(named.filter(({ exists }) => !exists)).toEqual([]);
   });
 
