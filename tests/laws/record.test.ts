@@ -96,6 +96,9 @@ function wrongCounts({ laneArea, folds }) {
   const known = Math.floor(Math.min(until, reached, excerpt.end));
   const plane = { ...laneArea, reached: known };
   const texts = drawFolds(plane, folds).filter(({ kind }) => kind === 'text');
+  // The page covers the picture after the playhead.
+  const cut = texts.filter(({ box }) => box.x > 0.5 && box.x + box.width > xOf(scale, known) + 0.5);
+  if (cut.length > 0) return cut.map(({ text }) => `“${text}” of a fold reaches past the playhead`);
   return excerpt.folds.flatMap((fold) => {
     const sends = heldBy(fold).filter((id) => trace.kind(id) === 'send' && trace.at(id) <= known);
     if (!sends.some((send) => wanted.has(send))) return [];
