@@ -222,3 +222,15 @@ it('tells a value of the sentence at an acting process that has room only for it
   for (const size of [SIZES.laptop, SIZES.phone])
     expect(wordsOf(pageScene(run, 725_001, size, 'scene'))).toContain('balance $130');
 });
+
+it('keeps a label nearer to its arrow than to the bar of a cut link', () => {
+  const run = runText(`swim seed=36 duration=1.6s
+title "A helper gets around a bad link"
+network delay=30ms
+@0s cut S1-S3
+@180ms duplicate S4-S2.1
+@0s drift S4 ppm=100000`);
+  const moment = moments(run).find(({ at }) => at === 180_000);
+  for (const size of [SIZES.laptop, SIZES.phone])
+    expect(editedPictureDefects(pageScene(run, moment.at, size), moment)).toEqual([]);
+});
