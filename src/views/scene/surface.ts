@@ -9,7 +9,7 @@ import { DOT_RADIUS } from '../../draw/scene/layout/arrangement.ts';
 import { placeOfPoint } from '../../draw/scene/layout/places.ts';
 import { pairKey } from '../../draw/scene/needs/space-needs.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import { distanceToTrack, type Track, trackThrough } from '../../draw/track.ts';
+import { distanceToTrack, pointOn, type Track, trackThrough } from '../../draw/track.ts';
 import type { Target } from '../../story/view/selection.ts';
 import type { Surface } from './use-stage-pointer.ts';
 
@@ -135,13 +135,12 @@ function pickLine(point: Point, { scale, focus, flights, links, timeAxes }: Pict
       // By hand, a press on a message delivers it, so its line is left to the link.
       .filter(({ isFaint, message }) => !isFaint && message.sentAt <= at && message.waitsAt !== 'link')
       .map(({ message, track }) => ({ from: message.from, to: message.to, message, track, penalty: 1 })),
-    ...focus.map(({ from, to, message, points }) => ({
-      from,
-      to,
-      message,
-      track: trackThrough(points),
-      penalty: message ? 0 : 2,
-    })),
+    ...focus.map(({ from, to, message, points, progress = 1 }) => {
+      const track = trackThrough(points);
+      // Of two messages on one line, the one that has come nearer to the press wins.
+      const tieBreak = distance(point, pointOn(track, progress)) / 10_000;
+      return { from, to, message, track, penalty: message ? tieBreak : 2 };
+    }),
   ];
   const gap = ({ track, penalty = 0 }: { readonly track: Track; readonly penalty?: number }) =>
     distanceToTrack(point, track) + penalty;
