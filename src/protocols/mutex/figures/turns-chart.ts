@@ -1,7 +1,7 @@
 /** The messages over time, and when each node is in the critical section. */
 
 import { journeyElements, journeysSince, recentTimes } from '../../common/message-elements.ts';
-import type { ProcessId, RunSoFar, Scenario, Scene, Trace, World, XyElement } from '../../toolkit.ts';
+import type { ProcessId, RunSoFar, Scene, Trace, World, XyElement } from '../../toolkit.ts';
 import { cardsOf, eventsOfKind, firstInMiddle, statesIn } from '../../toolkit.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -19,7 +19,7 @@ const ASIDE = 0.035;
 export function turnsChart(world: World, { scenario, trace }: RunSoFar): Scene {
   const [first] = statesIn(node, world);
   if (first === undefined) return {};
-  const lanes = lanesOf(first, scenario);
+  const lanes = lanesOf(first);
   const x = recentTimes(trace, Math.max(first.options.hold, SHOWN * scenario.network.delay[1], 1));
   const journeys = journeysSince(trace, x.from, world.at)
     .filter(({ from, to }) => lanes.includes(from) && lanes.includes(to))
@@ -54,15 +54,10 @@ export function turnsChart(world: World, { scenario, trace }: RunSoFar): Scene {
   };
 }
 
-/** Where all ask all, a node that only replies has no lane. */
-function lanesOf(state: Node, { faults }: Scenario): readonly ProcessId[] {
-  const { processes, options } = state;
+function lanesOf({ processes, options }: Node): readonly ProcessId[] {
   const lastFirst = [...processes.slice(-1), ...processes.slice(0, -1)];
   if (options.algorithm === 'central') return firstInMiddle(lastFirst);
-  if (options.algorithm === 'token-ring') return lastFirst;
-  const named = faults.flatMap(Object.values).join(' ').split(/\W/);
-  const active = processes.filter((id) => options.entries > 0 || named.includes(id));
-  return active.length > 1 ? active : processes;
+  return options.algorithm === 'token-ring' ? lastFirst : processes;
 }
 
 function turnElements(lanes: readonly ProcessId[], world: World, trace: Trace): readonly XyElement[] {
