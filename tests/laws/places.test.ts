@@ -25,6 +25,9 @@ const rowCount = ({ cards }) => cards.flatMap(({ rows }) => rows).length;
 const widens = ([a, b]) => b && Math.abs(a.x - b.x) <= Math.abs(a.width - b.width) + 0.5;
 const hasTopIn = (inner, outer) => inner.y >= outer.y - 0.5 && inner.y <= outer.y + outer.height;
 const hasForger = ({ input }) => input.run.scenario.faults.some(({ kind }) => kind === 'corrupt');
+/** These charts have a lane for each account's leader and the auditor, or for the player that a fault has hit. */
+const FOLLOW_ROLES = ['spanner versions', 'udp-game snapshots'];
+const topsOf = (picture) => new Set([...boxesOf(picture).values()].map(({ y }) => Math.round(y)));
 
 /** `moved`: the old and the new box of each process that has another one. */
 const EXCEPTIONS = {
@@ -34,12 +37,16 @@ const EXCEPTIONS = {
     before.scale === after.scale &&
     rowCount(before) !== rowCount(after) &&
     moved.every(([a, b]) => widens([a, b]) && (hasTopIn(a, b) || hasTopIn(b, a))),
+  'a lane of a chart stays in its place, and shows whoever has its role now': (before, after, _, figure) =>
+    FOLLOW_ROLES.includes(`${after.input.run.protocol.id} ${figure}`) &&
+    before.scale === after.scale &&
+    (topsOf(before).isSubsetOf(topsOf(after)) || topsOf(after).isSubsetOf(topsOf(before))),
   'forged items have no place in the logs of a link, so it has cards for them': (before, after) =>
     after.input.run.protocol.id === 'links' && hasForger(before) !== hasForger(after),
 };
 
 /** `ids`: the processes that must stay. */
-function changeBetween(before, after, ids) {
+function changeBetween(before, after, ids, figure) {
   const boxes = boxesOf(after);
   // A card's note comes and goes below it, so its height does not count.
   const moved = [...boxesOf(before)]
@@ -48,7 +55,7 @@ function changeBetween(before, after, ids) {
     .map(([id, box]) => [box, boxes.get(id)])
     .filter(([a, b]) => !b || !['x', 'y', 'width'].every((side) => isNear(a[side], b[side])));
   if (moved.length === 0 && before.scale === after.scale) return 'nothing moves';
-  return Object.keys(EXCEPTIONS).find((name) => EXCEPTIONS[name](before, after, moved));
+  return Object.keys(EXCEPTIONS).find((name) => EXCEPTIONS[name](before, after, moved, figure));
 }
 
 /** The run after each press of one sequence. */
@@ -98,7 +105,7 @@ describe.each(scenes)('$id as $figure', ({ id, gallery, figure }) => {
         const { processes, clients } = run.scenario;
         const ids = edited.scenario.clients.length > clients.length ? processes : [...processes, ...clients];
         for (const [index, after] of picturesOf(edited).entries()) {
-          const change = changeBetween(first[index], after, ids);
+          const change = changeBetween(first[index], after, ids, figure);
           checked.add(change);
           const boxes = JSON.stringify([first[index], after].map((one) => [...boxesOf(one)]));
           expect(change, `${press}, ${sizes[index].width} px, at ${at}: ${boxes}`).toBeDefined();

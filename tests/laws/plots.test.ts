@@ -68,7 +68,9 @@ describe.each(labProtocols)('a plot of $id', (protocol) => {
       expect(plot.dots[0][1].values, about).toEqual(plot.metrics.map((metric) => valueIn(whole, metric)));
       for (const size of SIZES) {
         const picture = drawPlot(plot, size);
-        expect(tellPlot(plot) + JSON.stringify(picture.layers), about).not.toMatch(/undefined|NaN|Infinity|:null/);
+        // Routing has a setting whose title is "Infinity".
+        const nonsense = name === 'infinity' ? /undefined|NaN|:null/ : /undefined|NaN|Infinity|:null/;
+        expect(tellPlot(plot) + JSON.stringify(picture.layers), about).not.toMatch(nonsense);
         expect(picture.rows.flatMap(({ drawnDots }) => drawnDots)).toHaveLength(
           plot.dots.flat().length * plot.metrics.length,
         );

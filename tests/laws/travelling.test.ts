@@ -45,7 +45,7 @@ function travelling({ run, world, moment, only }) {
 }
 
 function defectsOf(picture) {
-  const { focus, flights, input } = picture;
+  const { focus, flights, cards, input } = picture;
   const isDrawn = ({ send, from, to }) =>
     focus.some((one) => one.message?.send === send && one.arrow.length > 0) ||
     focus.some((one) => one.count > 1 && one.from === from && one.to === to) ||
@@ -53,7 +53,9 @@ function defectsOf(picture) {
   const isSample = input.world.drawnOneIn > 1 && picture.ground.some(({ text }) => /^1 in \d+/.test(text));
   // A picture that says it shows one message in so many must show those.
   const isDue = ({ send }) => !isSample || input.world.drawnFlights.some((one) => one.send === send);
-  const expected = travelling(input).filter(isDue);
+  // A small picture leaves out a process that the scene calls idle, and so its messages too.
+  const isLeftOut = (id) => input.content.scene.cards?.[id]?.idle && !cards.some(({ content }) => content.id === id);
+  const expected = travelling(input).filter((one) => isDue(one) && !isLeftOut(one.from) && !isLeftOut(one.to));
   checked.add('messages', expected.length);
   const isDashed = ({ arrow }) => arrow.some(({ dash, opacity = 1 }) => dash && opacity > 0.7);
   const undrawn = [...new Map(expected.filter((one) => !isDrawn(one)).map((one) => [one.send, one])).values()];

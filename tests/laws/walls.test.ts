@@ -8,7 +8,7 @@ import { runCount } from '../support/run-count.ts';
 import { momentTimes, SIZES, sceneOf, stoppedByWalls } from '../support/scenes.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
-const MAX_PARTITIONS = 20;
+const STARTS = 3;
 
 function anySides(lanes, pick) {
   const first = pick(lanes);
@@ -18,9 +18,10 @@ function anySides(lanes, pick) {
   return sides;
 }
 
-function neighbouringSides(lanes, pick) {
-  const border = pick([...lanes.keys()].slice(1));
-  return [lanes.slice(0, border), lanes.slice(border), []];
+/** Each process alone, and each border between neighbours. */
+function simpleSides(lanes) {
+  const alone = lanes.map((id) => [[id], lanes.filter((other) => other !== id), []]);
+  return [...alone, ...[...lanes.keys()].slice(2, -1).map((at) => [lanes.slice(0, at), lanes.slice(at), []])];
 }
 
 it.each([
@@ -37,10 +38,12 @@ it.each([
   const pick = picker(SEED, form);
   let stoppedInAll = 0;
   // A random partition may stop nothing, or have no wall, if its sides alternate around a ring.
-  for (let count = 0; count < runCount(2) || (stoppedInAll === 0 && count < MAX_PARTITIONS); count += 1) {
-    const { lanes } = whole.trace;
-    const sides = (count < runCount(2) ? anySides : neighbouringSides)(lanes, pick);
-    const start = pick(momentTimes(whole).slice(0, 3));
+  // Then each simple partition is tried at each start, until one stops a message.
+  const { lanes } = whole.trace;
+  const starts = momentTimes(whole).slice(0, STARTS);
+  const simple = starts.flatMap((at) => simpleSides(lanes).map((sides) => [sides, at]));
+  for (let count = 0; count < runCount(2) || (stoppedInAll === 0 && simple.length > 0); count += 1) {
+    const [sides, start] = count < runCount(2) ? [anySides(lanes, pick), pick(starts)] : simple.shift();
     // Every other time, those who are left out are a third side.
     const third = count % 2 === 1 && sides[2].length > 0 ? `/${sides[2]}` : '';
     const line = `@${start / 1000}ms partition ${sides[0]}/${sides[1]}${third}`;
