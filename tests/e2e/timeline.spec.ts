@@ -118,6 +118,7 @@ test('two pressed events get a verdict, and a near miss adds no event', async ({
 test('steps by event keep the window until they reach its edge', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~moment=5&view=timeline');
   await expect(page.locator('[data-state-column]')).toContainText('3 of 5');
+  await known(page);
   const shown = () => page.getByRole('application').getAttribute('aria-label');
   const before = await shown();
   await page.getByRole('button', { name: 'Next event' }).click({ clickCount: 2 });
