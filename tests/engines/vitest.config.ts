@@ -11,7 +11,5 @@ export default defineConfig({
     // Each engine draws a page that plays: one after the other.
     maxWorkers: 1,
     pool: 'forks',
-    // Node has WebSocket from version 22 on by itself.
-    execArgv: ['--experimental-websocket'],
   },
 });
