@@ -20,7 +20,9 @@ const CLIENTS = 5;
 
 const isNear = (a, b) => Math.abs(a - b) < 0.5;
 const sceneIn = ({ input }) => input.content.scene;
-const rowCount = ({ cards }) => cards.flatMap(({ rows }) => rows).length;
+/** Only of the processes that `other` has too: the rows of a new client excuse no move. */
+const rowCount = ({ cards }, other) =>
+  cards.filter(({ content }) => boxesOf(other).has(content.id)).flatMap(({ rows }) => rows).length;
 
 const widens = ([a, b]) => b && Math.abs(a.x - b.x) <= Math.abs(a.width - b.width) + 0.5;
 const hasTopIn = (inner, outer) => inner.y >= outer.y - 0.5 && inner.y <= outer.y + outer.height;
@@ -35,7 +37,7 @@ const EXCEPTIONS = {
     before.scale === after.scale && moved.every(([a, b]) => widens([a, b]) && isNear(a.y, b.y)),
   'a card at the bottom grows upwards, for another row': (before, after, moved) =>
     before.scale === after.scale &&
-    rowCount(before) !== rowCount(after) &&
+    rowCount(before, after) !== rowCount(after, before) &&
     moved.every(([a, b]) => widens([a, b]) && (hasTopIn(a, b) || hasTopIn(b, a))),
   'a lane of a chart stays in its place, and shows whoever has its role now': (before, after, _, figure) =>
     FOLLOW_ROLES.includes(`${after.input.run.protocol.id} ${figure}`) &&
