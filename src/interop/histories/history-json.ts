@@ -42,7 +42,7 @@ function plain(name: string, field: Edn | undefined): Edn | undefined {
   return name !== 'invoke' && name !== 'return' && /^-?\d+$/.test(field.text) ? field.text : (numberOf(field) ?? field);
 }
 
-/** `invoke: "x" is no number`; undefined: nothing is wrong. */
+/** `invoke: "x" is not a number`; undefined: nothing is wrong. */
 function problemIn(fields: Fields, object: HistoryObject): string | undefined {
   const { client, op, key, invoke, status } = fields;
   if (!isText(client) || client === '') return `client: ${said(client)} is no name of a client`;
@@ -50,7 +50,7 @@ function problemIn(fields: Fields, object: HistoryObject): string | undefined {
   if (!(isText(key) || (object === 'register' && (key === undefined || key === null))))
     return `key: ${said(key)} is no key`;
   if (!STATUSES.some((other) => other === status)) return `status: ${said(status)} is none of ${STATUSES.join(', ')}`;
-  if (!isTime(invoke)) return `invoke: ${said(invoke)} is no number`;
+  if (!isTime(invoke)) return `invoke: ${said(invoke)} is not a number`;
   if (op !== 'read' && !isValue(fields.value)) return `value: ${said(fields.value)} is no text`;
   if (op === 'cas' && !(fields.expected === null || isValue(fields.expected)))
     return `expected: ${said(fields.expected)} is neither a text nor null`;
@@ -59,13 +59,13 @@ function problemIn(fields: Fields, object: HistoryObject): string | undefined {
 
 function problemInReturn({ invoke, return: end }: Fields): string | undefined {
   if (end === null || end === undefined) return undefined;
-  if (!isTime(end)) return `return: ${said(end)} is no number`;
+  if (!isTime(end)) return `return: ${said(end)} is not a number`;
   return end < Number(invoke) ? `return: ${said(end)} lies before the invocation, ${said(invoke)}` : undefined;
 }
 
 function problemInAnswer(fields: Fields): string | undefined {
   const { op, return: end, result } = fields;
-  if (!isTime(end)) return `return: ${said(end)} is no number, though the operation is ok`;
+  if (!isTime(end)) return `return: ${said(end)} is not a number, though the operation is ok`;
   if (op === 'read' && !(result === null || result === undefined || isValue(result)))
     return `result: ${said(result)} is neither a text nor null`;
   if (op === 'cas' && typeof result !== 'boolean') return `result: ${said(result)} is neither true nor false`;

@@ -29,7 +29,7 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
 function* reasonOf(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Words | undefined> {
   const { difference, now, other, changes } = comparison;
   const outcome = (yield* findOutcome(now.run))?.brief ?? '';
-  // A result that is no number, such as who leads, counts by being different.
+  // A result that is not a number, such as who leads, counts by being different.
   const isWorseAtAll =
     isWorse(difference) ||
     changes.some(

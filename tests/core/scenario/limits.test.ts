@@ -61,7 +61,7 @@ describe('limits', () => {
       { processes: Array.from({ length: 17 }, (_, index) => `P${index}`) },
       'processes: has 17 entries; 16 are the most',
     ],
-    [{ clients: 9 }, 'clients: 9 is no integer from 0 to 8'],
+    [{ clients: 9 }, 'clients: 9 is not an integer from 0 to 8'],
     [{ duration: 600_001 }, 'duration: 600.001 s is out of bounds: 1 µs to 600 s'],
     [{ faults: many(501, { kind: 'pause', at: 0, process: 'S1' }) }, 'faults: has 501 entries; 500 are the most'],
     [

@@ -121,10 +121,10 @@ describe('Lightcone’s own JSON', () => {
   it('says where it is wrong', () => {
     expect(errorOf(json({}, { op: 'swap' }))).toBe('[1].op: "swap" is none of read, write, cas, append');
     expect(errorOf(JSON.stringify({ operations: [{ ...operation, invoke: 'soon' }] }))).toBe(
-      'operations[0].invoke: "soon" is no number',
+      'operations[0].invoke: "soon" is not a number',
     );
     expect(errorOf(json({ return: -1 }))).toBe('[0].return: -1 lies before the invocation, 0');
-    expect(errorOf(json({ return: null }))).toBe('[0].return: null is no number, though the operation is ok');
+    expect(errorOf(json({ return: null }))).toBe('[0].return: null is not a number, though the operation is ok');
     expect(errorOf(json({ op: 'cas', expected: '1' }))).toBe('[0].result: null is neither true nor false');
     expect(errorOf(json({ key: undefined }))).toBe('[0].key: nothing is no key');
     expect(errorOf(json({ key: undefined }), 'register')).toBeUndefined();

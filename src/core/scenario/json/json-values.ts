@@ -32,7 +32,7 @@ export function milliseconds(min: Micros, max: Micros) {
       ({ input }) =>
         isMicros(input)
           ? `${formatMicros(toMicros(input))} is out of bounds: ${formatMicros(min)} to ${formatMicros(max)}`
-          : `${input} is no number of milliseconds with at most 3 decimals`,
+          : `${input} is not a number of milliseconds with at most 3 decimals`,
     ),
     v.transform(toMicros),
   );
@@ -62,7 +62,7 @@ export function integerAsWritten(min: number, max: number) {
     v.number(),
     v.check(
       (value) => Number.isInteger(value) && value >= min && value <= max,
-      ({ input }) => `${input} is no integer from ${min} to ${max}`,
+      ({ input }) => `${input} is not an integer from ${min} to ${max}`,
     ),
   );
 }

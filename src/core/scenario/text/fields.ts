@@ -46,7 +46,7 @@ export function readField(kind: FieldKind, raw: string): Result<Json, string> {
     }
     case 'number': {
       const number = readNumber(raw);
-      return number === undefined ? fail(`${quote(raw)} is no number`) : ok(number);
+      return number === undefined ? fail(`${quote(raw)} is not a number`) : ok(number);
     }
     case 'numbers': {
       const ends = (raw.includes('..') ? raw.split('..') : [raw, raw]).map((end) => readNumber(end));
@@ -61,7 +61,7 @@ export function readField(kind: FieldKind, raw: string): Result<Json, string> {
       return INTEGER.test(raw)
         ? ok(Number(raw))
         : fail(
-            `${quote(raw)} is no integer${/[%$]|\d(?:ppm|bytes)/.test(raw) ? ', and that is not the unit of this setting' : ''}`,
+            `${quote(raw)} is not an integer${/[%$]|\d(?:ppm|bytes)/.test(raw) ? ', and that is not the unit of this setting' : ''}`,
           );
     case 'boolean':
       return raw === 'true' || raw === 'false' ? ok(raw === 'true') : fail(`${quote(raw)} is neither true nor false`);

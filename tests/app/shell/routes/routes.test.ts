@@ -249,7 +249,7 @@ const MALFORMED: readonly (readonly [name: string, hash: string])[] = [
   ['an unknown flaw', '#v1/raft;break_everything'],
   ['too many processes', '#v1/raft_processes=17'],
   ['too few processes', '#v1/raft_processes=0'],
-  ['a seed that is no number', '#v1/raft_seed=abc'],
+  ['a seed that is not a number', '#v1/raft_seed=abc'],
   ['a duration without unit', '#v1/raft_duration=10'],
   ['a duration too long', '#v1/raft_duration=11min'],
   ['a loss above one', '#v1/raft;network_loss=200%25'],
