@@ -234,3 +234,9 @@ network delay=30ms
   for (const size of [SIZES.laptop, SIZES.phone])
     expect(editedPictureDefects(pageScene(run, moment.at, size), moment)).toEqual([]);
 });
+
+it('keeps the outermost of many arrows on one link of a crowd inside the frame', () => {
+  const run = withLines('routing/count-to-infinity', '@5s isolate S1', '@921ms skew S4 by=-500ms');
+  const moment = moments(run).find(({ at }) => at === 3_880_000);
+  expect(editedPictureDefects(pageScene(run, moment.at, SIZES.laptop), moment)).toEqual([]);
+});

@@ -1,8 +1,8 @@
 /** The lines between the discs of a ring. */
-import { between, centreOf, distance, type Point, padded } from '../../../core/base/geometry.ts';
+import { type Box, between, centreOf, distance, type Point, padded } from '../../../core/base/geometry.ts';
 import { passesThrough } from '../../track.ts';
 import type { RoutedArrow } from '../elements/arrow-line.ts';
-import type { Ends } from '../elements/lanes.ts';
+import { type Ends, keptInside } from '../elements/lanes.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
 import { discBox, type Ring, type Seat } from './seats.ts';
 
@@ -51,13 +51,18 @@ function curve(a: Seat, control: Point, b: Seat): readonly Point[] {
   return SHARES.map((share) => between(between(start, control, share), between(control, end, share), share));
 }
 
-export function alongChords(ring: Ring, arrows: readonly FocusArrow[], hasEdges = false): readonly RoutedArrow[] {
+export function alongChords(
+  ring: Ring,
+  frame: Box,
+  arrows: readonly FocusArrow[],
+  hasEdges: boolean,
+): readonly RoutedArrow[] {
   return arrows.flatMap((arrow) => {
     const forth = arrows.filter(({ from, to }) => from === arrow.from && to === arrow.to);
     const back = arrows.filter(({ from, to }) => from === arrow.to && to === arrow.from);
     const firstLane = hasEdges ? BESIDE_EDGE : 1 - forth.length + back.length;
     const points = chord(ring, arrow, firstLane + 2 * forth.indexOf(arrow));
-    return points === undefined ? [] : [{ ...arrow, points }];
+    return points === undefined ? [] : [{ ...arrow, points: keptInside(frame, points) }];
   });
 }
 

@@ -129,7 +129,7 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
   // Labels keep off the edges where they can.
   if (hasEdges) occupied.arrows.push(...[...board.routes.values()].map(({ waypoints }) => waypoints));
   const focus = drawFocus(
-    alongChords(layout, input.focus.filter(isDrawn), hasEdges),
+    alongChords(layout, board.frame, input.focus.filter(isDrawn), hasEdges),
     withFaultyLinks(occupied, input, board),
   );
   const pointers = drawPointers(content.pointers.filter(isDrawn), world, board, occupied);
