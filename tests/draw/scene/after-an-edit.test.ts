@@ -240,3 +240,19 @@ it('keeps the outermost of many arrows on one link of a crowd inside the frame',
   const moment = moments(run).find(({ at }) => at === 3_880_000);
   expect(editedPictureDefects(pageScene(run, moment.at, SIZES.laptop), moment)).toEqual([]);
 });
+
+it('keeps many arrows in the gutter beside logs inside the frame', () => {
+  const run = runText(`multi-paxos duration=1.7s
+title "Phase 1 once, then one round trip for each command"
+network delay=20ms
+@250ms..1.513s every=150ms C1 write x
+@461ms..961ms partition S3/S1,S2,C1
+@1.14s drop S3-S2.13
+@1.061s trigger S3 timer=electionTimeout
+set S1 electionTimeout=150ms
+set S2 electionTimeout=200ms
+set S3 electionTimeout=300ms`);
+  const moment = moments(run).find(({ at }) => at === 1_141_000);
+  for (const size of [SIZES.laptop, SIZES.phone])
+    expect(editedPictureDefects(pageScene(run, moment.at, size), moment)).toEqual([]);
+});

@@ -97,7 +97,10 @@ function routeAcross({ block }: LogsLayout, { start, end, lane }: Ends): readonl
 }
 
 /** Along the gutter beside the rows, and below them if the ends are on different sides. */
-function routeAround({ logs, block, isPortrait }: LogsLayout, { from, to, start, end, lane }: Ends): readonly Point[] {
+function routeAround(
+  { logs, block, frame, isPortrait }: LogsLayout,
+  { from, to, start, end, lane }: Ends,
+): readonly Point[] {
   const side = sideOf(start, block);
   const endSide = logs.includes(to) ? side : sideOf(end, block);
   const toGutter = block.width / 2 + GUTTER_MIDDLE - lane * LANE.gutter * Math.sign(end.y - start.y);
@@ -107,7 +110,7 @@ function routeAround({ logs, block, isPortrait }: LogsLayout, { from, to, start,
   const first = edgeOf(start, isPortrait || logs.includes(from) ? side : -side, lane * LANE.across);
   const last = edgeOf(end, isPortrait || logs.includes(to) ? endSide : -endSide, -lane * LANE.across);
   const below = side === endSide ? [] : [firstX, lastX].map((x) => ({ x, y: block.y + block.height + UNDERPASS }));
-  return [first, { ...first, x: firstX }, ...below, { ...last, x: lastX }, last];
+  return keptInside(frame, [first, { ...first, x: firstX }, ...below, { ...last, x: lastX }, last]);
 }
 
 /** −1 is left of the rows. A centred box counts as right. */
