@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
-import { quantile, readLatencies } from '../../../src/protocols/raft/figures/diagrams.ts';
+import { diagrams, quantile, readLatencies } from '../../../src/protocols/raft/figures/diagrams.ts';
+import { noReads } from '../../../src/protocols/raft/figures/read-strings.ts';
+import { runText } from '../../support/gallery-run.ts';
 
 const read = (invoke: number, answered: number | null): Operation => ({
   client: 'C1',
@@ -22,5 +24,26 @@ describe('latencies of reads', () => {
     expect(quantile([], 0.5)).toBeUndefined();
     expect(quantile([1, 2, 3, 4], 0.5)).toBe(2);
     expect(quantile([1, 2, 3, 4], 0.99)).toBe(4);
+  });
+});
+
+describe('the figure of reads', () => {
+  /** Its words, and how often it paused while it simulated. */
+  function prepared(request: string) {
+    const work = diagrams.reads.prepare(runText(`raft duration=2s\n@1s C1 ${request}`));
+    for (let pauses = 0; ; pauses += 1) {
+      const { done, value: draw } = work.next();
+      if (done) return { pauses, words: draw({ width: 700 }).map(({ words }) => words) };
+    }
+  }
+
+  it('says that nobody reads without simulating anything', () => {
+    expect(prepared('write x')).toEqual({ pauses: 0, words: [noReads] });
+  });
+
+  it('simulates each of the six ways to read if a client reads', () => {
+    const { pauses, words } = prepared('read x');
+    expect(pauses).toBeGreaterThanOrEqual(6);
+    expect(words).not.toContain(noReads);
   });
 });

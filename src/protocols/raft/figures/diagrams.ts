@@ -18,7 +18,8 @@ const TITLES: Readonly<Record<ReadPolicy, string>> = {
 const reads: Diagram = {
   *prepare(open) {
     const results: (Latencies & { readonly policy: ReadPolicy; readonly remarks: readonly Entry[] })[] = [];
-    for (const policy of READ_POLICIES) {
+    const hasReads = open.scenario.workload.some(({ op }) => op === 'read');
+    for (const policy of hasReads ? READ_POLICIES : []) {
       const run = yield* runWith(open, { reads: policy });
       results.push({ policy, remarks: remarksOn(run), ...readLatencies(run.trace.operations) });
     }
