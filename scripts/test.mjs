@@ -48,7 +48,11 @@ const phases = [
 if (browser && isSample)
   phases.push([playwright('the main journeys in a real browser', ...mainJourneys(), ...shard.args)]);
 if (browser && isEveryFile)
-  phases.push([playwright('journeys in a real browser, and the installed package', ...shard.args)]);
+  phases.push([
+    playwright('journeys in a real browser, and the installed package', '--grep-invert=@alone', ...shard.args),
+  ]);
+// It slows its page to a fourth of this machine's speed. Beside other journeys, the page would get far less than that.
+if (browser && isEveryFile && shard.isLast) phases.push([playwright('the journey on a slow laptop', '--grep=@alone')]);
 if (isEveryFile && shard.isFirst) {
   process.env.ENGINE = 'Chromium';
   // Each of these alone leaves a core idle.

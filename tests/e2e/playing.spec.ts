@@ -40,7 +40,7 @@ test.use({ paintsSeldom: false });
 /** Whether it opens at all: how soon is measured by the bench. */
 const PATIENT = { timeout: 20_000 };
 
-test('everything opens, and every tab, while the run plays on a slow laptop', async ({ page }) => {
+test('everything opens, and every tab, while the run plays on a slow laptop', { tag: '@alone' }, async ({ page }) => {
   await openPlaying(page);
   // Slow enough to last through the journey.
   for (let press = 0; press < 4; press += 1) await page.keyboard.press('-');
