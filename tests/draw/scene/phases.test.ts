@@ -152,6 +152,15 @@ describe('the phases form', () => {
     expect(lanes.filter(({ stroke, dash }) => stroke === 'fault' && dash)).toHaveLength(2);
   });
 
+  it.each([
+    ['consensus/minority-quorum', 267.808, 'decided before'],
+    ['two-phase-commit/ignore-a-no', 93.114, 'should abort'],
+  ])('writes the note on a result of several lines in %s', (name, ms, note) => {
+    const { story, words } = look(galleryRun(name), ms);
+    expect(story.notes.map((one) => story.say(one.words))).toContain(note);
+    expect(words).toContain(note);
+  });
+
   it('takes its bands as plain data', () => {
     const phases = { bands: { Vote: { title: 'ballot', needs: 3 } } };
     expect(checkScene({ phases }, ['S1']).ok).toBe(true);

@@ -1,13 +1,13 @@
 /** Words beside the lanes: the sentence's notes, and the names of faults. */
 
 import * as strings from '#strings/scene.ts';
-import { type Box, boxAt, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, centreOf, clamp, distanceToBox, type Point, type Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
-import { claimPlace, isClear, type Occupied } from '../elements/labels.ts';
+import { claimPlace, isClear, type Occupied, placesAround } from '../elements/labels.ts';
 import type { Stop } from './bands.ts';
 import { bold, ems, type Grid, plain } from './layout.ts';
 import type { Place } from './spacing.ts';
@@ -26,7 +26,9 @@ export function drawNotes({ notes, say }: Story, grid: Grid, occupied: Occupied)
     const at = { x: hasBadge ? (place.left + place.right) / 2 : place.x, y: grid.yOf(stop.process) };
     // A stem ties the words to their lane, so they may stand nearer to the next one.
     const places = around(at, say(words), grid, hasBadge ? undefined : FARTHEST * grid.em);
-    const label = drawWords(say(words), places, grid, occupied, HUES[tone]);
+    const result = occupied.cards.find((card) => hasBadge && distanceToBox(at, card) === 0);
+    const beside = result ? placesAround(result, sizeOfWords(say(words), grid.em)).map(centreOf) : [];
+    const label = drawWords(say(words), [...places, ...beside], grid, occupied, HUES[tone]);
     const box = occupied.labels.at(-1);
     if (label.length === 0 || box === undefined || hasBadge) return label;
     const foot = { x: clamp(at.x, box.x + 4, box.x + box.width - 4), y: centreOf(box).y };
@@ -97,10 +99,14 @@ export function drawWords(
   occupied: Occupied,
   hue: Hue = 'fault',
 ): readonly Shape[] {
-  const boxes = places.map((at) => boxAt(at, { width: (ems(words) + 0.6) * em, height: 1.3 * em }));
+  const boxes = places.map((at) => boxAt(at, sizeOfWords(words, em)));
   const box = claimPlace(boxes, occupied, { mayCoverLines: true });
   if (box === undefined) return [];
   return [rect(box, 5, { fill: soft(hue) }), text(words, centreOf(box), bold(em), hue, 'middle')];
+}
+
+function sizeOfWords(words: string, em: number): Size {
+  return { width: (ems(words) + 0.6) * em, height: 1.3 * em };
 }
 
 export function drawKey({ reader, input }: Story, footer: Box, em: number, occupied: Occupied): readonly Shape[] {
